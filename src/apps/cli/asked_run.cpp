@@ -27,8 +27,6 @@ std::string option_called(std::string_view name) {
   return option;
 }
 
-Spelling spelling_of_options() { return {option_called, {"--protocol", "--server", "--launch", "--at", "--client"}, "--runtime sim"}; }
-
 void refuse_unless_taken(const TestDescription& test, std::string_view name) {
   if (!takes(test, name)) throw UsageError(option_called(name) + " " + why_not_taken(test, name, spelling_of_options()));
 }
@@ -148,9 +146,7 @@ void set_asked_settings(const RecordRequest& request, TestDescription& test) {
     if (value.empty() || (test.is(kProtocol) && setting.name == "transactions")) continue;
     if (!test.is(kProtocol)) refuse_unless_taken(test, setting.name);
     if (!request.scenario.empty()) refuse_change_of_scenario(setting.name);
-    const std::optional<WrongValue> wrong = set_setting(test, setting, value);
-    if (wrong && !wrong->why.empty()) throw UsageError(option_called(setting.name) + ": " + wrong->why);
-    if (wrong) refuse_value_of(setting, value, wrong->expected);
+    set_option(test, setting, value);
   }
   if (test.scenario.faults.swarm && !request.scenario.empty())
     throw UsageError("--faults swarm cannot be used with --scenario, which describes a single run");
@@ -164,6 +160,14 @@ void settle(AskedRun& asked) {
 }
 
 }  // namespace
+
+Spelling spelling_of_options() { return {option_called, {"--protocol", "--server", "--launch", "--at", "--client"}, "--runtime sim"}; }
+
+void set_option(TestDescription& test, const Setting& setting, const std::string& value) {
+  const std::optional<WrongValue> wrong = set_setting(test, setting, value);
+  if (wrong && !wrong->why.empty()) throw UsageError(option_called(setting.name) + ": " + wrong->why);
+  if (wrong) refuse_value_of(setting, value, wrong->expected);
+}
 
 AskedRun asked_run(const RecordRequest& request) {
   AskedRun asked{{.test = test_named(request), .scenario_file = request.scenario, .outputs = request.outputs}};

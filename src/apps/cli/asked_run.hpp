@@ -2,6 +2,7 @@
 
 #include "src/apps/cli/command.hpp"
 #include "src/apps/cli/record_request.hpp"
+#include "src/testing/record/description_rules.hpp"
 #include "src/testing/record/scenario_file.hpp"
 
 namespace clio {
@@ -15,6 +16,10 @@ struct AskedRun : Order {
   std::vector<Warning> remarks = {};                   ///< warnings that arose while `--faults swarm` generated its random faults
   std::string order_file = {};                         ///< the file passed with --order (see ordered_run()); otherwise empty
 };
+
+[[nodiscard]] Spelling spelling_of_options();
+/// Applies the value of the setting's option. Throws UsageError if it is invalid.
+void set_option(TestDescription& test, const Setting& setting, const std::string& value);
 
 /// Builds the run from the command line. Throws UsageError for options that contradict each other.
 [[nodiscard]] AskedRun asked_run(const RecordRequest& request);

@@ -35,10 +35,10 @@ class ClientCommand final : public Command {
       return ExitStatus::holds;
     }
     hints_.addresses = addresses;
-    const Result<api::Api, api::Question> learnt =
-        api::learn_rules(api, api::probe(api, addresses, std::chrono::milliseconds(*warm_up_ms_)), hints_);
+    const std::vector<api::Observation> seen = api::probe(api, addresses, std::chrono::milliseconds(*warm_up_ms_));
+    const Result<api::Api, api::Question> learnt = api::learn_rules(api, seen, hints_);
     console.raw->out << (learnt
-                             ? nlohmann::ordered_json{{"api", json_of(*learnt)}}
+                             ? nlohmann::ordered_json{{"api", json_of(*learnt)}, {"requests", seen.size()}}
                              : nlohmann::ordered_json{{"question", learnt.error().text}, {"has_read_back", learnt.error().has_read_back}});
     return learnt || learnt.error().has_read_back ? ExitStatus::holds : ExitStatus::unusable;
   } catch (const WrongMember& wrong) {

@@ -52,7 +52,7 @@ class GateCommand final : public Command {
     command.add_flag("--verbose", verbose_, "Print everything that was tested and measured, and how to debug each failure");
     command.add_option("--seeds", seeds_, "Number of seeds")->default_str(kConfigured + std::to_string(usual.seeds.count))->type_name("N");
     command.add_option("--from", from_, "The first seed")->default_str(kConfigured + std::to_string(usual.seeds.from))->type_name("S");
-    command.add_option("--only", only_, "Run only the subject (system under test) with this name")->type_name("NAME");
+    command.add_option("--only", only_, "Run only the subject (system under test) or the case with this name")->type_name("NAME");
     add_shrink_option(command, shrink_);
     command.add_option("--shard", shard_, "Split the seeds into N shards and run only shard K, as in --shard 3/8")->type_name("K/N");
     colour_.add(command);
@@ -126,7 +126,7 @@ class GateCommand final : public Command {
     for (const gate::Case& one : config.cases) {
       if (names.empty() || names.back() != one.subject) names.push_back(one.subject);
     }
-    std::erase_if(config.cases, [&](const gate::Case& one) { return one.subject != subject; });
+    std::erase_if(config.cases, [&](const gate::Case& one) { return one.subject != subject && one.name() != subject; });
     if (config.cases.empty()) throw UsageError("--only is \"" + subject + "\"; " + expected_word(subject, {names.begin(), names.end()}));
   }
 

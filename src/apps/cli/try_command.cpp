@@ -3,9 +3,7 @@
 // Tested by tests/simulator/api/try_test.py.
 
 #include <algorithm>
-#include <cmath>
 #include <ostream>
-#include <set>
 
 #include "adapters/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
@@ -13,10 +11,8 @@
 #include "src/apps/cli/options.hpp"
 #include "src/apps/cli/start_options.hpp"
 #include "src/apps/cli/try_gate.hpp"
-#include "src/simulator/api/learning.hpp"
-#include "src/simulator/api/pattern.hpp"
+#include "src/apps/cli/try_probe.hpp"
 #include "src/simulator/run/finding.hpp"
-#include "src/simulator/servers/system_run.hpp"
 #include "src/support/text/regex.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/gate/evidence.hpp"
@@ -34,13 +30,17 @@ constexpr const char* kTryFooter = R"(Placeholders in --server:
   {peer_port}, {peer_addresses}, {other_peer_addresses}, ...  a second port for each node
 
 Placeholders in templates: {key}, {value}, {expected}, their base64 forms {key64}, {value64} and
-{expected64}, and the value's {length}. Patterns also have {number}, {word} and {any}.
+{expected64}, the value's {length}, {request_id} and {client_id}. Commands also have {address},
+{host}, {port} and {addresses}. Patterns have {key}, {value}, {number}, {numeric}, {word}
+and {any}.
 
 Examples:
   clio try --server './kv --id {id} --listen {address} --peers {addresses} --data {folder}' \
            --write 'PUT /kv/{key} {value}' --read 'GET /kv/{key}'
   clio try --server './kv {port} {other_ports}' --api lines \
            --write 'put {key} {value}' --read 'get {key}'
+  clio try --server './kv {port} {other_ports}' --api command \
+           --write './kvctl {address} put {key} {value}' --read './kvctl {address} get {key}'
   clio try --nodes 1 --server 'redis-server --port {port}' --api resp --faults swarm,-crash
 
 Exit status:
@@ -50,17 +50,23 @@ Exit status:
   3  a run is undecided, or the test was interrupted
   4  internal error)";
 
+/// Lists every rule in full, so that it can be checked and pasted.
 std::string rules_text(const api::Api& api) {
   using enum api::Meaning;
+  constexpr std::size_t kLabelWidth = 29;
   std::string text;
   for (const auto& [meaning, label] : {std::pair(acknowledged, "a write is acknowledged by"),
                                        {value, "a read's response looks like"},
                                        {missing, "a missing key looks like"},
-                                       {swapped, "a cas succeeds with"}}) {
-    std::set<std::string> rules;
-    for (const std::string& rule : api.rules_for(meaning)) rules.insert(api::abbreviated(rule));
-    const std::string found = rules.empty() ? "(not known, so only reads that return a value are checked)" : joined(rules, "  or  ");
-    if (meaning != swapped || !api.cas.empty()) text += padded(label, 29) + printable(found) + "\n";
+                                       {swapped, "a cas succeeds with"},
+                                       {mismatch, "a cas finds another value if"},
+                                       {rejected, "a rejection looks like"},
+                                       {unknown, "the outcome is unknown after"}}) {
+    std::vector<std::string> rules = api.rules_for(meaning);
+    if (rules.empty() && meaning == missing) rules.emplace_back("(not known, so only reads that return a value are checked)");
+    if (rules.empty()) continue;
+    const auto shown = [](const std::string& rule) { return rule.empty() ? "an empty line" : printable(rule); };
+    text += padded(label, kLabelWidth) + joined(rules, "\n" + std::string(kLabelWidth - 3, ' ') + "or ", shown) + "\n";
   }
   return text;
 }
@@ -102,15 +108,21 @@ class TryCommand final : public Command {
     add("--server-file", gate_.servers.server_file, "FILE",
         "Instead of --server, start the nodes as this file describes. Use this option if the nodes need configuration files or host names",
         nodes);
-    add_choice(command, "--api", protocol_, {"http", "lines", "resp"},
-               "The protocol: HTTP, lines of text over TCP, or the Redis protocol (RESP)")
-        ->default_str(protocol_)
-        ->group(requests);
+    add("--leader", gate_.servers.leader, "TEXT",
+        "The text or /regular expression/ that a node logs when it becomes the leader. By default, Clio recognises common phrases", nodes);
+    add("--api", protocol_, "http|lines|resp|command",
+        "The protocol: HTTP, lines of text over TCP, the Redis protocol (RESP), or shell commands that run the store's client program",
+        requests)
+        ->default_str(protocol_);
     add("--write", api_.write, "TEMPLATE", "The request that sets a key. For HTTP, it is 'METHOD PATH [BODY]'", requests);
     add("--read", api_.read, "TEMPLATE", "The request that reads a key", requests);
     add("--cas", api_.cas, "TEMPLATE", "The request for a compare-and-set, if the store has one", requests);
     add_repeated("--header", api_.headers, "'NAME: VALUE'", "Add this HTTP header to every request", requests);
     add("--addresses", api_.addresses, "LIST", "Where to send requests, such as {gateway.addresses}", requests)->default_str("{addresses}");
+    add_choice(command, "--reads", readers_, {"any", "primary"},
+               "Send reads to every node, or only to the node that accepts writes. Pass primary if followers may lag")
+        ->default_str(readers_)
+        ->group(requests);
     using enum api::Meaning;
     for (const auto& [meaning, description] : {std::pair(acknowledged, "This response acknowledges a write"),
                                                {value, "This response returns the {value} of a key"},
@@ -146,41 +158,68 @@ class TryCommand final : public Command {
 
   ExitStatus run(Console& console) override {
     complete_options();
-    const std::optional<api::Api> learnt = probed();
-    if (!learnt) {
+    const std::optional<Probed> probed = probe_store(gate_, api_, hints_);
+    if (!probed) {
       console.out << "interrupted while probing the store's responses\n";
       return ExitStatus::undecided;
     }
-    console.out << rules_text(*learnt) << std::flush;
-    const std::string text = gate_text(gate_, *learnt);
+    api_ = probed->api;
+    gate_.operations = probed->operations;
+    console.out << rules_text(api_);
+    if (gate_.operations) console.out << "Requests are slow to simulate, so each run has only " << *gate_.operations << " operations.\n";
+    console.out << std::flush;
+    const std::string text = gate_text(gate_, api_);
     const gate::Config config = config_of(text);
-    const std::string path = save_gate(text, save_), command = "clio gate " + shell_quoted(path);
+    path_ = save_gate(text, save_);
 
-    gate::GateResult result;
-    gate::Rerun rerun{.command = command};
-    for (const gate::Case& one : config.cases) {
-      gate::Config stage = config;
-      stage.cases = {one};
-      const bool runs_once = one.faults == kWithoutFaults && config.cases.size() > 1;
-      if (runs_once) stage.seeds.count = 1;
-      GateSession session(console, out_of_time_);
-      try {
-        result = gate::run_gate(stage, text, path, session.options("clio-gate", limits_.jobs()));
-      } catch (const gate::UnwritableEvidence& unwritable) {
-        throw UsageError(unwritable.what());
-      }
-      // The saved gate runs every case with all seeds, in parallel.
-      const gate::Rerun measured = session.rerun(command);
-      const double repetitions = runs_once ? std::ceil(static_cast<double>(gate_.seeds) / limits_.jobs()) : 1;
-      rerun.calibration_seconds += measured.calibration_seconds;
-      rerun.runs_seconds += repetitions * measured.runs_seconds;
-      if (exit_status_of(result) != ExitStatus::holds) break;
-      if (runs_once) console.out << "One run without faults passed. Clio now injects faults.\n" << std::flush;
-    }
-    return report(result, rerun, console);
+    if (const std::optional<Stage> early = early_failure(console)) return report(*early, console);
+    gate::Config without_faults = config;
+    without_faults.cases.resize(1);
+    if (config.cases.size() == 1) return report(run_stage(without_faults, text, console), console);
+    without_faults.seeds.count = 1;
+    const Stage first = run_stage(without_faults, text, console);
+    if (exit_status_of(first.result) != ExitStatus::holds) return report(first, console);
+    console.out << "One run without faults passed. Clio now injects faults.\n" << std::flush;
+    gate::Config with_faults = config;
+    with_faults.cases = {config.cases.back()};
+    Stage last = run_stage(with_faults, text, console);
+    last.rerun.command += " --only " + shell_quoted(config.cases.back().name());
+    return report(last, console);
   }
 
  private:
+  struct Stage {
+    gate::GateResult result;
+    gate::Rerun rerun;
+  };
+
+  [[nodiscard]] std::string gate_command() const { return "clio gate " + shell_quoted(path_); }
+
+  Stage run_stage(const gate::Config& config, const std::string& text, Console& console) try {
+    GateSession session(console, out_of_time_);
+    gate::GateResult result = gate::run_gate(config, text, path_, session.options("clio-gate", limits_.jobs()));
+    return {std::move(result), session.rerun(gate_command())};
+  } catch (const gate::UnwritableEvidence& unwritable) {
+    throw UsageError(unwritable.what());
+  }
+
+  /// Most violations that need no faults occur early. Shorter runs find them sooner, and are quicker to replay and shrink.
+  std::optional<Stage> early_failure(Console& console) {
+    TriedGate shorter = gate_;
+    shorter.faults = "none";
+    shorter.seeds = 1;
+    for (const std::size_t operations : {100, 400}) {
+      if (operations >= gate_.operations.value_or(SIZE_MAX)) break;
+      shorter.operations = operations;
+      const std::string text = gate_text(shorter, api_);
+      Stage stage = run_stage(config_of(text), text, console);
+      const bool is_violated = stage.result.cases.front().grades.contains(run::Grade::violated);
+      if (is_violated || stage.result.interrupted) return stage;
+      if (exit_status_of(stage.result) != ExitStatus::holds) break;  // the run may just have been too short
+    }
+    return std::nullopt;
+  }
+
   /// Sets defaults that depend on other options, and rejects mistakes before any server starts.
   void complete_options() {
     ServersToRun& servers = gate_.servers;
@@ -193,7 +232,12 @@ class TryCommand final : public Command {
       servers.start.own_directory = true;
     if (!gate_.liveness.empty() && std::isdigit(static_cast<unsigned char>(gate_.liveness.back())) != 0)
       throw UsageError("--liveness needs a unit, such as " + gate_.liveness + "s");
-    api_.protocol = *std::ranges::find_if(api::kProtocols, [&](api::Protocol one) { return name_of(one) == protocol_; });
+    if (gate_.seeds < 1) throw UsageError("--seeds is " + std::to_string(gate_.seeds) + "; expected at least 1");
+    const auto protocol = std::ranges::find_if(api::kProtocols, [&](api::Protocol one) { return name_of(one) == protocol_; });
+    if (protocol == api::kProtocols.end())
+      throw UsageError("--api is \"" + printable(protocol_) + "\"; expected http, lines, resp or command. " + api::kOtherProtocols);
+    api_.protocol = *protocol;
+    if (readers_ == "primary") api_.reads = api::Readers::primary;
     if (api_.protocol == api::Protocol::resp && api_.write.empty()) api_.write = "SET {key} {value}";
     if (api_.protocol == api::Protocol::resp && api_.read.empty()) api_.read = "GET {key}";
     if (api_.write.empty() || api_.read.empty())
@@ -203,56 +247,16 @@ class TryCommand final : public Command {
     for (const Model* model : models) gate_.keeps.emplace_back(model->id);
   }
 
-  /// An error names the option from which a member of the gate comes.
   gate::Config config_of(const std::string& text) {
     Result<gate::Config, std::string> config = gate::read_config(text);
-    const Regex member(R"(^(?:subjects\[0\]\.(?:api\.|settings\.)?(?:(header)s)?|(faults)\.[a-z-]+|(seeds)\.count))");
-    if (!config) throw UsageError(member.replaced_in(config.error(), "--$1$2$3"));
+    if (!config) throw UsageError("the options do not make a valid gate: " + config.error());
     apply_limits(limits_.limits(), shrink_seconds_, out_of_time_, *config);
     if (const std::optional<std::string> refusal = gate::refusal(*config, platform::own_program())) throw UsageError(*refusal);
     return std::move(config).value();
   }
 
-  /// Returns nothing after a signal.
-  std::optional<api::Api> probed() try {
-    const StopOnSignal stop;
-    api::Api with_any_rules = api_;
-    for (const api::Meaning meaning : {api::Meaning::acknowledged, api::Meaning::value, api::Meaning::swapped})
-      with_any_rules.rules[meaning].emplace_back("{value}");
-    const gate::Case test = config_of(gate_text(gate_, with_any_rules)).cases.front();
-    std::string arguments = "--probe " + std::to_string(test.scenario.liveness / run::kMillisecond);
-    if (hints_.no_missing) arguments += " --no-missing";
-    for (const std::string& field : hints_.varying_fields) arguments += " --varies=" + shell_quoted(field);
-
-    std::vector<api::Api> candidates{api_};
-    if (api_.protocol == api::Protocol::lines && (api_.write + api_.read).find("\\n") == std::string::npos) {
-      api::Api& with_crlf = candidates.emplace_back(api_);  // some servers wait for it, and others take CR for a part of the key
-      for (std::string* text : {&with_crlf.write, &with_crlf.read, &with_crlf.cas}) *text += text->empty() ? "" : "\\r\\n";
-    }
-    std::string question;
-    for (const api::Api& candidate : candidates) {
-      SystemRun run{.servers = test.servers(), .runtime = test.runtime};
-      run.servers.api = json_of(candidate).dump();
-      const Result<CommandBesideServers, std::string> ended = run_client_once(test.scenario, run, arguments);
-      if (StopOnSignal::asked()) return std::nullopt;
-      const CommandBesideServers probe = usable(ended);
-      if (probe.output.empty()) throw UsageError("could not probe the store's responses; check --addresses");
-      const nlohmann::ordered_json outcome = parsed(probe.output);
-      if (outcome.contains("api")) return api::api_in(Members(outcome["api"], "api"));
-      if (!question.empty() && outcome["has_read_back"] == false) break;
-      question = outcome["question"];
-      for (const Warning& remark : probe.remarks) question += "\n" + remark.text;
-      if (outcome["has_read_back"] == true) break;
-      question += "\nthe servers' logs are in " + probe.logs;
-    }
-    throw UsageError(printable_text(question));
-  } catch (const WrongMember& wrong) {
-    throw UsageError(wrong.message);
-  } catch (const nlohmann::json::type_error&) {
-    throw UsageError("an option is not valid UTF-8");
-  }
-
-  ExitStatus report(const gate::GateResult& result, const gate::Rerun& rerun, Console& console) const {
+  ExitStatus report(const Stage& stage, Console& console) const {
+    const auto& [result, rerun] = stage;
     constexpr std::size_t kWidth = 100;
     const gate::CaseResult& one = result.cases.front();
     const ExitStatus status = exit_status_of(result);
@@ -262,13 +266,14 @@ class TryCommand final : public Command {
     console.out << "\n" << gate::text_report(result, kWidth, colour_.palette(console), gate::Caught::hidden, gate::Detail::brief, rerun);
     if (one.faults == kWithoutFaults && one.grades.contains(run::Grade::violated))
       console.out << wrapped(weaker_models_text(one), kWidth, "") << "\n";
-    console.out << "The test and its response rules are saved. To run it in CI: " << printable(rerun.command) << "\n";
+    console.out << "The test and its response rules are saved. To run it in CI: " << printable(gate_command()) << "\n";
     return status;
   }
 
   TriedGate gate_;
   api::Api api_;
-  std::string protocol_ = "http", save_;
+  std::string protocol_ = "http", readers_ = "any", save_;
+  std::string path_;  ///< of the saved gate
   api::Hints hints_;
   std::optional<int> shrink_seconds_;
   LimitOptions limits_;

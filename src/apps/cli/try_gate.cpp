@@ -18,6 +18,7 @@ std::string gate_text(const TriedGate& gate, const api::Api& api) {
   for (const auto& [name, text] : {std::pair("server", servers.server),
                                    {"first_server", servers.first_server},
                                    {"server_file", servers.server_file},
+                                   {"leader", servers.leader},
                                    {"runtime", gate.runtime}}) {
     if (!text.empty()) subject[name] = text;
   }
@@ -29,6 +30,9 @@ std::string gate_text(const TriedGate& gate, const api::Api& api) {
   subject["api"] = json_of(api);
   subject["keeps"] = gate.keeps;
   if (!gate.liveness.empty()) subject["settings"]["liveness"] = gate.liveness;
+  if (gate.operations) subject["settings"]["ops"] = *gate.operations;
+  // This omits most calibration runs. Both values are safe for any store.
+  if (gate.operations && gate.faults.find("swarm") != std::string::npos) subject["calibration"] = "slowest=10ms,empty=no";
   OrderedJson faults{{kWithoutFaults, "none"}};
   if (gate.faults != "none") faults[kWithFaults] = gate.faults;
   const OrderedJson file{{"clio_gate", 1},

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ struct TriedGate {
   std::string faults = "swarm";
   std::vector<std::string> keeps;
   std::int64_t seeds = 16;
+  std::optional<std::size_t> operations;  ///< of each run; if it is set, the calibration is shorter too
 };
 
 [[nodiscard]] std::string gate_text(const TriedGate& gate, const api::Api& api);

@@ -11,22 +11,13 @@ namespace {
 
 constexpr std::int64_t kTimeoutMsMax = 60'000;
 
-void check_rules(const Api& api, Members& members, Rules rules) {
-  for (const Meaning meaning : {Meaning::acknowledged, Meaning::value, Meaning::swapped}) {
-    const bool is_needed = rules == Rules::required && (meaning != Meaning::swapped || !api.cas.empty());
-    if (is_needed && api.rules_for(meaning).empty())
-      throw WrongMember{members.path(name_of(meaning)) +
-                        " is missing; a gate does not learn response patterns, so run 'clio try' to learn them"};
-  }
-  for (const std::string& rule : api.rules_for(Meaning::value)) {
-    if (std::ranges::count_if(tokens_of(rule), &Token::is_value) != 1)
-      expected(members.path("value"), rule, "a pattern with exactly one {value} or {value64}");
-  }
-}
-
 }  // namespace
 
-std::string_view name_of(Protocol protocol) { return std::array{"http", "lines", "resp"}.at(static_cast<std::size_t>(protocol)); }
+std::string_view name_of(Protocol protocol) {
+  return std::array{"http", "lines", "resp", "command"}.at(static_cast<std::size_t>(protocol));
+}
+
+std::string_view name_of(Readers readers) { return std::array{"any", "primary"}.at(static_cast<std::size_t>(readers)); }
 
 std::string name_of(Meaning meaning) {
   return std::array{"acknowledged", "value", "missing", "swapped", "mismatch", "rejected", "unknown"}.at(static_cast<std::size_t>(meaning));
@@ -35,6 +26,29 @@ std::string name_of(Meaning meaning) {
 std::vector<std::string> Api::rules_for(Meaning meaning) const {
   const auto found = rules.find(meaning);
   return found == rules.end() ? std::vector<std::string>() : found->second;
+}
+
+void expect_valid(const Api& api, Rules rules, const std::function<std::string(const std::string& field)>& spelt) {
+  for (const auto& [name, kind] : {std::pair("write", Kind::write), {"read", Kind::read}, {"cas", Kind::cas}}) {
+    const std::string& text = template_for(api, kind);
+    if (const auto expectation = text.empty() ? std::nullopt : lack_of_template(api, kind)) expected(spelt(name), text, *expectation);
+  }
+  for (const std::string& header : api.headers) {
+    const bool is_header = header.find(':') != std::string::npos && header.find_first_of("\r\n") == std::string::npos;
+    if (api.protocol != Protocol::http) throw WrongMember{spelt("headers") + " is only allowed with the protocol \"http\""};
+    if (!is_header) expected(spelt("headers"), header, "one line such as \"Accept: application/json\"");
+  }
+  if (api.reads == Readers::primary && !chooses_node(api))
+    throw WrongMember{spelt("reads") + " is \"primary\", so each command must name one node, with {address} or {port}"};
+  for (const Meaning meaning : {Meaning::acknowledged, Meaning::value, Meaning::swapped}) {
+    const bool is_needed = rules == Rules::required && (meaning != Meaning::swapped || !api.cas.empty());
+    if (is_needed && api.rules_for(meaning).empty())
+      throw WrongMember{spelt(name_of(meaning)) + " is missing; a gate does not learn response patterns, so run 'clio try' to learn them"};
+  }
+  for (const std::string& rule : api.rules_for(Meaning::value)) {
+    if (std::ranges::count_if(tokens_of(rule), &Token::is_value) != 1)
+      expected(spelt("value"), rule, "a pattern with exactly one {value} or {value64}");
+  }
 }
 
 Api api_in(Members members, Rules rules) {
@@ -46,19 +60,9 @@ Api api_in(Members members, Rules rules) {
           .addresses = members.text("addresses")};
   api.timeout = std::chrono::milliseconds(members.number("timeout_ms", 1, kTimeoutMsMax, api.timeout.count()));
   for (const Meaning meaning : kMeanings) api.rules[meaning] = members.texts(name_of(meaning));
+  api.reads = members.choice("reads", kReaders, std::optional(Readers::any));
   members.nothing_else();
-
-  for (const auto& [name, kind] : {std::pair("write", Kind::write), {"read", Kind::read}, {"cas", Kind::cas}}) {
-    const std::string& text = template_for(api, kind);
-    if (const auto expectation = text.empty() ? std::nullopt : lack_of_template(api, kind))
-      expected(members.path(name), text, *expectation);
-  }
-  for (const std::string& header : api.headers) {
-    const bool is_header = header.find(':') != std::string::npos && header.find_first_of("\r\n") == std::string::npos;
-    if (api.protocol != Protocol::http) throw WrongMember{members.path("headers") + " is only allowed with the protocol \"http\""};
-    if (!is_header) expected(members.path("headers"), header, "one line such as \"Accept: application/json\"");
-  }
-  check_rules(api, members, rules);
+  expect_valid(api, rules, [&](const std::string& field) { return members.path(field); });
   return api;
 }
 
@@ -67,6 +71,7 @@ nlohmann::ordered_json json_of(const Api& api) {
   if (!api.cas.empty()) json["cas"] = api.cas;
   if (!api.headers.empty()) json["headers"] = api.headers;
   if (!api.addresses.empty()) json["addresses"] = api.addresses;
+  if (api.reads != Readers::any) json["reads"] = name_of(api.reads);
   if (api.timeout != Api().timeout) json["timeout_ms"] = api.timeout.count();
   for (const auto& [meaning, patterns] : api.rules) {
     if (!patterns.empty()) json[name_of(meaning)] = patterns;

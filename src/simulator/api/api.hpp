@@ -3,6 +3,7 @@
 #include <array>
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -12,9 +13,20 @@
 
 namespace clio::api {
 
-enum class Protocol : std::uint8_t { http, lines, resp };
-inline constexpr std::array kProtocols{Protocol::http, Protocol::lines, Protocol::resp};
+/// With `command`, a request is a shell command, and its response is the exit status with the output.
+enum class Protocol : std::uint8_t { http, lines, resp, command };
+inline constexpr std::array kProtocols{Protocol::http, Protocol::lines, Protocol::resp, Protocol::command};
 [[nodiscard]] std::string_view name_of(Protocol protocol);
+
+/// What to do if the built-in client cannot speak a store's protocol.
+inline constexpr const char* kOtherProtocols =
+    "For gRPC or a binary protocol, run the store's client program with --api command (docs/try.md), or write a client "
+    "(docs/own-server.md)";
+
+/// Which nodes get the reads. The primary is a node that acknowledges a write just before and just after the read.
+enum class Readers : std::uint8_t { any, primary };
+inline constexpr std::array kReaders{Readers::any, Readers::primary};
+[[nodiscard]] std::string_view name_of(Readers readers);
 
 /// What a response means if it matches a rule. A rule is a pattern for the text of a response (pattern.hpp).
 enum class Meaning : std::uint8_t {
@@ -38,6 +50,7 @@ struct Api {
   std::string addresses = {};                   ///< where to send requests, such as "{ROLE.addresses}"; empty means all nodes
   std::chrono::milliseconds timeout{1000};      ///< the timeout of each operation
   std::map<Meaning, std::vector<std::string>> rules = {};
+  Readers reads = Readers::any;
 
   [[nodiscard]] std::vector<std::string> rules_for(Meaning meaning) const;
 };
@@ -48,6 +61,8 @@ inline constexpr const char* kApiVariable = "CLIO_API";
 /// Selects whether api_in() rejects an Api that has no rules for recognising a successful read or update. Pass `optional` if Clio has yet
 /// to learn the rules from sample responses (learning.hpp).
 enum class Rules : std::uint8_t { required, optional };
+/// Throws WrongMember if a template, header or rule is invalid. `spelt` turns the name of a field into the user's name for it.
+void expect_valid(const Api& api, Rules rules, const std::function<std::string(const std::string& field)>& spelt);
 /// Reads and validates the field `api` of a subject (a store under test) in a gate file. Throws WrongMember.
 [[nodiscard]] Api api_in(Members members, Rules rules = Rules::required);
 /// The inverse of api_in(). It omits default values.

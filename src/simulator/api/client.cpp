@@ -9,6 +9,7 @@
 
 #include "adapters/json/shallow_json.hpp"
 #include "adapters/text/utf8.hpp"
+#include "src/simulator/api/exchange.hpp"
 #include "src/simulator/api/rules.hpp"
 
 namespace clio::api {
@@ -17,13 +18,15 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 constexpr std::size_t kQuotedMax = 300;
+constexpr std::uint64_t kRequestsOfOperationMax = 100;  // more than one for each node
+constexpr const char* kKeyForPrimary = "k99999";        // no workload uses it
 
 Json failed(const char* status, const std::string& why) { return {{"status", status}, {"why", shortened(why, kQuotedMax)}}; }
 
 class BuiltInClient {
  public:
   BuiltInClient(const Api& api, const std::vector<std::string>& addresses, std::size_t session)
-      : api_(api), rules_(api), addresses_(addresses), home_(session % addresses.size()), writer_(home_) {}
+      : api_(api), rules_(api), addresses_(addresses), client_id_(session + 1), home_(session % addresses.size()), writer_(home_) {}
 
   Json answer(const Json& asked) {
     const std::string op = asked.at("op");
@@ -38,24 +41,55 @@ class BuiltInClient {
         return failed("fail", "the built-in client does not support the " + std::string(name) + " " + asked[name].dump());
       *number = asked[name];
     }
-    return carry_out(request);
+    next_id_ = asked.at("id").get<std::uint64_t>() * kRequestsOfOperationMax;
+    end_ = std::chrono::steady_clock::now() + api_.timeout;
+    return request.kind == Kind::read && api_.reads == Readers::primary ? read_at_primary(request) : carry_out(request);
   }
 
  private:
+  Response send(Request request, std::size_t node) {
+    const auto left = std::chrono::floor<std::chrono::milliseconds>(end_ - std::chrono::steady_clock::now());
+    if (left <= api_.timeout / 10) return {Response::State::unsent, "no time is left"};
+    request.id = next_id_++;
+    request.client = client_id_;
+    const auto silence = [&](const Response& so_far) { return rules_.silence_after(request, so_far); };
+    return send_request(api_, request, {addresses_, node}, left, silence);
+  }
+
+  [[nodiscard]] bool has_time() const { return end_ - std::chrono::steady_clock::now() > api_.timeout / 10; }
+
+  /// If not, another node becomes the writer.
+  bool is_writer_primary() {
+    // A store may respond differently to a write that changes nothing.
+    const Request write{Kind::write, kKeyForPrimary, 1 + static_cast<std::int64_t>(next_id_ % kValueMax)};
+    const Response response = send(write, writer_);
+    if (rules_.interpret(write, response).meaning == Meaning::acknowledged) return true;
+    writer_ = successor_of(writer_, response);
+    return false;
+  }
+
+  /// The second write rules out that the node has restarted as a follower in between.
+  Json read_at_primary(const Request& request) {
+    for (std::size_t tries = 0; tries < addresses_.size() && has_time(); ++tries) {
+      if (!is_writer_primary()) continue;
+      Json answer = answer_for(request, send(request, writer_), writer_);
+      if (is_writer_primary()) return answer;
+      break;
+    }
+    return failed("unknown", "no node accepted a write both before and after the read");
+  }
+
   Json carry_out(const Request& request) {
     const bool reads = request.kind == Kind::read;
     // Every second read begins at the session's own node, which faults aim at. The others go round all nodes.
     std::size_t node = !reads ? writer_ : ++reads_ % 2 == 1 ? home_ : (home_ + reads_ / 2) % addresses_.size();
-    const auto end = std::chrono::steady_clock::now() + api_.timeout;
     Json answer = failed("fail", "no time is left");
-    for (std::size_t tries = 0; tries < addresses_.size(); ++tries) {
-      const auto left = std::chrono::floor<std::chrono::milliseconds>(end - std::chrono::steady_clock::now());
-      if (left <= api_.timeout / 10) break;
-      const auto silence = [&](const Response& so_far) { return rules_.silence_after(request, so_far); };
-      const Response response = send_request(api_, request, addresses_[node], left, silence);
+    for (std::size_t tries = 0; tries < addresses_.size() && has_time(); ++tries) {
+      const Response response = send(request, node);
       const Json previous = std::exchange(answer, answer_for(request, response, node));
+      const bool keeps_doubt = previous.contains("changed_field") || !answer.contains("unmatched");
       for (const char* doubt : {"unmatched", "changed_field"}) {
-        if (previous.contains(doubt) && !answer.contains("unmatched")) answer[doubt] = previous[doubt];
+        if (keeps_doubt && previous.contains(doubt)) answer[doubt] = previous[doubt];
       }
       const bool is_ok = answer["status"] == "ok";
       const bool is_mismatch = request.kind == Kind::cas && response.has_arrived() && writer_has_served_;  // or it may be
@@ -86,18 +120,20 @@ class BuiltInClient {
       const bool may_be_missing = request.kind == Kind::read && (api_.rules_for(Meaning::missing).empty() || !found.unmatched.empty());
       answer = failed(response.state == Response::State::unsent || may_be_missing ? "fail" : "unknown", response.text);
     }
-    if (!found.unmatched.empty()) answer["unmatched"] = shortened(found.unmatched, kQuotedMax);
+    if (!found.unmatched.empty()) answer["unmatched"] = found.unmatched;
     if (!found.changed_field.empty()) answer["changed_field"] = shortened(found.changed_field, kQuotedMax);
-    if (response.has_arrived() && api_.addresses.empty()) answer["node"] = "n" + std::to_string(node);
+    if (response.has_arrived() && api_.addresses.empty() && chooses_node(api_)) answer["node"] = "n" + std::to_string(node);
     return answer;
   }
 
   const Api& api_;
   const RuleSet rules_;
   const std::vector<std::string>& addresses_;
-  const std::size_t home_;
+  const std::size_t client_id_, home_;
   std::size_t writer_;  ///< the node of the next update
   std::size_t reads_ = 0;
+  std::uint64_t next_id_ = 0;
+  std::chrono::steady_clock::time_point end_;  ///< of the current operation
   bool writer_has_served_ = false, has_other_object_ = false;
 };
 

@@ -4,7 +4,8 @@
 // - value: the response contains a value that was written;
 // - missing: it is a common response for new keys, from nodes that later returned these keys and then never gave it again.
 //
-// That an update has failed can never be learnt, because the same response may also report an unreachable leader.
+// A remaining response counts as a rejection, unless it resembles an acknowledgement or a value. That an update has failed can never be
+// learnt, because the same response may also report an unreachable leader.
 //
 // Tested by tests/simulator/api/try_test.py.
 #include "src/simulator/api/learning.hpp"
@@ -13,77 +14,32 @@
 #include <set>
 
 #include "adapters/text/shell_word.hpp"
-#include "adapters/text/utf8.hpp"
+#include "src/simulator/api/questions.hpp"
+#include "src/simulator/api/resemblance.hpp"
 #include "src/simulator/api/rules.hpp"
-#include "src/simulator/api/shapes.hpp"
 #include "src/support/text/regex.hpp"
 
 namespace clio::api {
 namespace {
 
-using Shapes = std::vector<Shape>;
-using Observations = std::vector<const Observation*>;
+using Effect = Observation::Effect;
+using Phase = Observation::Phase;
 
-constexpr std::size_t kShownMax = 4, kShownLengthMax = 300;
-
-/// "  n1, n2: 404 not found", after a line break.
-std::string quotation(const Observations& seen, const std::string& text) {
-  std::set<std::string> nodes;
-  for (const Observation* one : seen) nodes.insert("n" + std::to_string(one->node));
-  return "\n  " + joined(nodes, ", ") + ": " + (text.empty() ? "(an empty line)" : shortened(text, kShownLengthMax));
-}
-
-std::string quotation(const Shapes& shapes) {
-  std::string text;
-  for (std::size_t i = 0; i < std::min(shapes.size(), kShownMax); ++i) text += quotation(shapes[i].seen, shapes[i].text());
-  return text;
-}
-
-std::string option(Meaning meaning, const Shape& shape) { return "--" + name_of(meaning) + " " + shell_quoted(shape.text()); }
-
-bool has_value(const Shape& shape) { return std::ranges::any_of(shape.pattern, &Token::is_value); }
-
-/// The options that give all these shapes the meaning. If many differ only in one part, such as a name or a list, {any} replaces it.
-std::string options(Meaning meaning, const Shapes& shapes) {
-  const Tokens& first = shapes.front().pattern;
-  std::ptrdiff_t before = std::ssize(first), after = before;
-  for (const Shape& shape : shapes) {
-    before = std::min(before, std::ranges::mismatch(first, shape.pattern, {}, &Token::text, &Token::text).in1 - first.begin());
-    const auto last = std::mismatch(first.rbegin(), first.rend(), shape.pattern.rbegin(), shape.pattern.rend(),
-                                    [](const Token& a, const Token& b) { return a.text == b.text; });
-    after = std::min(after, last.first - first.rbegin());
-  }
-  for (const Shape& shape : shapes) after = std::min(after, std::ssize(shape.pattern) - before);
-  Shape common{.pattern = Tokens(first.begin(), first.begin() + before)};
-  common.pattern.push_back({"{any}"});
-  common.pattern.insert(common.pattern.end(), first.end() - after, first.end());
-  if (shapes.size() > 2 && before > 2 && has_value(common) == has_value(shapes.front())) return option(meaning, common);
-  return joined(shapes, " ", [&](const Shape& shape) { return option(meaning, shape); });
-}
+constexpr const char* kRepeatedIds =
+    "\nIf the requests contain a constant id or sequence number, the store may drop them as duplicates. Write {request_id} for a unique, "
+    "increasing number, and {client_id} for the number of the client.";
 
 /// A member such as "forwarded_by":{word} only names a node, so its presence does not change what a response promises.
 std::string without_node_names(const Shape& shape) {
-  static const Regex kMember(R"re("\w{0,32}([Bb]y|[Ff]rom|[Ll]eader|[Nn]ode|[Tt]o)":"?\{word\}"?|,)re");
+  static const Regex kMember(R"re("\w{0,32}([Bb]y|[Ff]rom|[Ll]eader|[Nn]ode|[Tt]o)":"?\{(word|numeric)\}"?|,)re");
   return kMember.replaced_in(shape.text(), "");
-}
-
-/// The last response of each node to this kind of request.
-std::string last_responses(const std::vector<Observation>& all, Kind kind) {
-  std::map<std::size_t, const Observation*> last;
-  for (const Observation& one : all) {
-    if (one.request.kind == kind) last[one.node] = &one;
-  }
-  std::map<std::string, Observations> by_text;
-  for (const auto& [node, one] : last) by_text[text_of(masked(one->response.text, one->request.key))].push_back(one);
-  std::string text;
-  for (const auto& [response, seen] : by_text) text += quotation(seen, response);
-  return text;
 }
 
 /// Its members throw Question.
 class Learner {
  public:
-  Learner(Api api, const std::vector<Observation>& all, Hints hints) : api_(std::move(api)), all_(all), hints_(std::move(hints)) {
+  Learner(Api api, const std::vector<Observation>& all, Hints hints)
+      : given_(api), api_(std::move(api)), all_(all), hints_(std::move(hints)) {
     std::set<std::string> fields;  // the port of a node, such as that of the leader, changes under faults
     for (const Observation& one : all_) {
       const Tokens tokens = masked(one.response.text, one.request.key);
@@ -96,29 +52,52 @@ class Learner {
   }
 
   Api learnt() {
-    using enum Meaning;
-    if (std::ranges::all_of(all_, &Observation::is_warm_up)) {
-      throw Question{"no written value could be read back. The last responses to " + shell_quoted(api_.write) + " were" +
-                         last_responses(all_, Kind::write) + "\nThe last responses to " + shell_quoted(api_.read) + " were" +
-                         last_responses(all_, Kind::read) + "\nCheck --write and --read, and that the nodes form a cluster.",
-                     false};
+    if (std::ranges::none_of(all_, [](const Observation& one) { return one.phase == Phase::main; })) ask_about_warm_up();
+    std::optional<std::string> last_question;
+    try {
+      learn_all();
+    } catch (const Question& question) {
+      last_question = question.text;
     }
-    learn(acknowledged, Kind::write, [&](const Shapes& shapes) { return of_success(acknowledged, shapes); });
-    learn(value, Kind::read, [&](Shapes shapes) { return std::erase_if(shapes, std::not_fn(has_value)), of_values(shapes); });
-    if (!hints_.no_missing) learn(missing, Kind::read, [&](const Shapes& shapes) { return of_missing(shapes); });
-    if (!api_.cas.empty()) learn(swapped, Kind::cas, [&](const Shapes& shapes) { return of_success(swapped, shapes); });
-    expect_working_updates();
-    list_rejections();
+    std::vector<std::string> questions = questions_about(ambiguities_);
+    if (last_question) questions.push_back(*last_question);
+    if (!questions.empty()) throw Question{joined(questions, "\n\nAlso, ")};
+    constexpr int kRequestsOfPrimaryRead = 3;
+    if (api_.reads == Readers::primary) api_.timeout *= kRequestsOfPrimaryRead;
     return api_;
   }
 
  private:
+  [[noreturn]] void ask_about_warm_up() const {
+    const bool has_read_back = std::ranges::any_of(all_, [](const Observation& one) { return one.effect != Effect::none; });
+    const std::string responses = "The last responses to " + shell_quoted(api_.write) + " were" + last_responses(all_, Kind::write) +
+                                  "\nThe last responses to " + shell_quoted(api_.read) + " were" + last_responses(all_, Kind::read);
+    if (has_read_back) throw Question{"only the first successful write could be read back. " + responses + kRepeatedIds};
+    const auto is_framed = [](const Observation& one) { return one.response.state == Response::State::framed; };
+    const std::string other_protocols =
+        api_.protocol == Protocol::command || std::ranges::any_of(all_, is_framed) ? "" : std::string(" ") + kOtherProtocols + ".";
+    throw Question{"no written value could be read back. " + responses + "\nCheck --write and --read, and that the nodes form a cluster." +
+                       other_protocols,
+                   false};
+  }
+
+  void learn_all() {
+    using enum Meaning;
+    learn(acknowledged, Kind::write, [&](const Shapes& shapes) { return of_success(acknowledged, shapes); });
+    learn(value, Kind::read, [&](const Shapes& shapes) { return of_values(shapes); });
+    if (!hints_.no_missing) learn(missing, Kind::read, [&](const Shapes& shapes) { return of_missing(shapes); });
+    if (!api_.cas.empty()) learn(swapped, Kind::cas, [&](const Shapes& shapes) { return of_success(swapped, shapes); });
+    expect_working_updates();
+    expect_no_success_without_server();
+    list_rejections();
+  }
+
   /// The observations after the warm-up that the rules so far give this meaning.
   [[nodiscard]] Observations with_meaning(Kind kind, std::optional<Meaning> meaning) const {
     const RuleSet rules(api_);
     Observations some;
     for (const Observation& one : all_) {
-      if (!one.is_warm_up && one.request.kind == kind && rules.interpret(one.request, one.response).meaning == meaning)
+      if (one.phase == Phase::main && one.request.kind == kind && rules.interpret(one.request, one.response).meaning == meaning)
         some.push_back(&one);
     }
     return some;
@@ -144,30 +123,39 @@ class Learner {
     for (const Observation* one : with_meaning(kind, meaning)) api_.timeout = std::max(api_.timeout, 2 * one->took);
   }
 
-  /// A field whose 0 has the same meaning as its other numbers gets one rule.
+  /// A field whose 0 has the same meaning as its other numbers gets one rule. A time of 0 in a success is a duration.
   static Shapes without_special_zeros(Shapes shapes) {
     for (Shape& shape : shapes) {
       for (Shape& other : shapes) {
         const auto is_alike = [](const Token& a, const Token& b) {
-          const auto is_open = [](const Token& token) { return token.text == "0" || token.text == "{number}" || token.text == "{word}"; };
+          const auto is_open = [](const Token& token) {
+            return token.text == "0" || token.text == "{number}" || token.text == "{numeric}" || token.text == "{word}";
+          };
           return a.text == b.text || (is_open(a) && is_open(b));
         };
         if (&other == &shape || shape.seen.empty() || other.seen.empty() || !std::ranges::equal(shape.pattern, other.pattern, is_alike))
           continue;
         for (std::size_t i = 0; i < shape.pattern.size(); ++i) {
-          if (shape.pattern[i].text != other.pattern[i].text) shape.pattern[i].text = "{word}";
+          std::string& text = shape.pattern[i].text;
+          if (text == other.pattern[i].text || text == "{word}") continue;
+          text = other.pattern[i].text == "{word}" ? "{word}" : "{numeric}";
         }
         shape.seen.insert(shape.seen.end(), other.seen.begin(), other.seen.end());
         other.seen.clear();
       }
     }
     std::erase_if(shapes, [](const Shape& shape) { return shape.seen.empty(); });
+    for (Shape& shape : shapes) {
+      for (std::size_t i = 0; i < shape.pattern.size(); ++i) {
+        if (shape.pattern[i].text == "0" && is_time(shape.pattern, i)) shape.pattern[i].text = "{numeric}";
+      }
+    }
     return shapes;
   }
 
   /// Inserts and overwrites may have different responses. Two responses in one situation may promise different things.
-  static Shapes unambiguous(Meaning meaning, const char* subject, Shapes shapes,
-                            const std::function<bool(const Shape&, const Observation&)>& situation_of) {
+  Shapes with_ambiguity_noted(Meaning meaning, const char* subject, Shapes shapes,
+                              const std::function<bool(const Shape&, const Observation&)>& situation_of) {
     shapes = without_special_zeros(std::move(shapes));
     std::map<bool, const Shape*> by_situation;
     for (const Shape& shape : shapes) {
@@ -176,18 +164,23 @@ class Learner {
         if (&other == &shape || without_node_names(other) == without_node_names(shape)) continue;
         const std::vector<std::size_t> numbers = other_numbers(other.pattern, masked(one->response.text, one->request.key));
         const bool is_field = !numbers.empty() && numbers.front() > 0;
-        throw Question{std::string("cannot determine whether these responses to ") + subject +
-                       " have the same meaning:" + quotation({other, shape}) + "\nIf they mean the same, pass " +
-                       (is_field ? "--varies " + shell_quoted(field_of(shape.pattern, numbers.front())) : options(meaning, shapes)) +
-                       "\nIf the first response guarantees less than the second, pass " + option(Meaning::unknown, other) +
-                       "\nIf the second response guarantees less than the first, pass " + option(Meaning::unknown, shape)};
+        ambiguities_.push_back({meaning, subject, other, shape, shapes, is_field ? field_of(shape.pattern, numbers.front()) : ""});
+        return shapes;
       }
     }
     return shapes;
   }
 
-  [[nodiscard]] Shapes of_success(Meaning meaning, const Shapes& shapes) const {
-    using Effect = Observation::Effect;
+  /// An option stops the learning of its meaning, so a suggestion must cover every success.
+  [[nodiscard]] std::string options_of_successes(Meaning meaning, Shapes shapes) const {
+    std::erase_if(shapes, [&](const Shape& shape) {
+      return looks_like_error(api_.protocol, shape.pattern) ||
+             std::ranges::max(shape.seen, {}, &Observation::effect)->effect == Effect::none;
+    });
+    return joined(shapes, " ", [&](const Shape& shape) { return option(meaning, shape); });
+  }
+
+  [[nodiscard]] Shapes of_success(Meaning meaning, const Shapes& shapes) {
     const char* const subject = meaning == Meaning::acknowledged ? "a write" : "a compare-and-set";
     std::map<Effect, Shapes> by_worst_effect;
     Shapes with_effect;
@@ -199,7 +192,8 @@ class Learner {
       if (worst->effect == Effect::none) {
         throw Question{std::string("the store sent the same response both when ") + subject + " took effect and when it did not:" +
                        quotation({shape}) + "\nIf this response means success (and the store therefore lost an update), pass " +
-                       option(meaning, shape) + "\nIf it guarantees nothing, pass " + option(Meaning::unknown, shape)};
+                       options_of_successes(meaning, shapes) + "\nIf it guarantees nothing, pass " + option(Meaning::unknown, shape) +
+                       (api_.write.find("{request_id}") == std::string::npos ? kRepeatedIds : "")};
       }
       by_worst_effect[worst->effect].push_back(shape);
     }
@@ -212,19 +206,21 @@ class Learner {
                           : "\nIf the store guarantees that the update has taken effect, pass " + option(meaning, with_effect.front()))};
     }
     // If all updates take effect late, the store acknowledges them early.
-    return unambiguous(meaning, subject, by_worst_effect.rbegin()->second,
-                       [](const Shape&, const Observation& one) { return one.first_value == 0; });
+    return with_ambiguity_noted(meaning, subject, by_worst_effect.rbegin()->second,
+                                [](const Shape&, const Observation& one) { return one.first_value == 0; });
   }
 
-  [[nodiscard]] Shapes of_values(const Shapes& shapes) const {
+  [[nodiscard]] Shapes of_values(Shapes shapes) {
+    if (const auto question = question_about_other_keys(api_.protocol, with_meaning(Kind::read, std::nullopt))) throw Question{*question};
+    std::erase_if(shapes, std::not_fn(&Shape::has_value));
     if (shapes.empty())
       throw Question{"no read can be checked, because your --unknown or --missing patterns match every response that contains a value"};
-    return unambiguous(Meaning::value, "a read", shapes, [](const Shape& shape, const Observation& one) {
+    return with_ambiguity_noted(Meaning::value, "a read", shapes, [](const Shape& shape, const Observation& one) {
       return match(shape.pattern, masked(one.response.text, one.request.key)) == one.first_value;
     });
   }
 
-  [[nodiscard]] Shapes of_missing(const Shapes& shapes) const {
+  [[nodiscard]] Shapes of_missing(const Shapes& shapes) {
     const Observations values = with_meaning(Kind::read, Meaning::value);
     std::map<std::pair<std::size_t, std::string>, const Observation*> first_return;  // by node and key
     for (const Observation* one : values) first_return.emplace(std::pair(one->node, one->request.key), one);
@@ -247,7 +243,7 @@ class Learner {
       ask_about_missing(recurring.front(),
                         "a node also sent this response for an existing key, whose value that node had already returned");
     for (const Shape& shape : safe) expect_no_other_meaning(shape, values);
-    return unambiguous(Meaning::missing, "a read of a new key", safe, [](const Shape&, const Observation&) { return true; });
+    return with_ambiguity_noted(Meaning::missing, "a read of a new key", safe, [](const Shape&, const Observation&) { return true; });
   }
 
   void expect_no_other_meaning(const Shape& missing, const Observations& values) const {
@@ -255,6 +251,11 @@ class Learner {
       ask_about_missing(missing, "a 5xx status usually indicates an error");
     for (const Shape& write : unexplained(Kind::write)) {
       if (write.text() == missing.text()) ask_about_missing(missing, "a rejected write received the same response:" + quotation({write}));
+    }
+    for (const Observation& one : all_) {
+      if (one.phase == Phase::without_server && one.request.kind == Kind::read &&
+          match(missing.pattern, masked(one.response.text, one.request.key)))
+        ask_about_missing(missing, "the command gives the same response if it cannot reach the node");
     }
     const Response& response = missing.seen.front()->response;
     for (const Observation* one : response.state == Response::State::unframed ? values : Observations()) {
@@ -275,14 +276,61 @@ class Learner {
 
   void expect_working_updates() const {
     for (const Observation& one : all_) {
-      if (one.request.kind == Kind::cas && one.request.expected != one.last_value && one.effect != Observation::Effect::none)
+      if (one.request.kind == Kind::cas && one.request.expected != one.last_value && one.effect != Effect::none)
         throw Question{"a compare-and-set took effect although the key did not have the expected value. The response was" +
                        quotation({&one}, one.response.text) + "\nCheck --cas. If the template is correct, this is a bug in the store."};
+    }
+    for (const Observation* one : with_meaning(Kind::write, Meaning::acknowledged)) {
+      if (one->effect != Effect::none || !given_.rules_for(Meaning::acknowledged).empty()) continue;
+      const std::string text = text_of(masked(one->response.text, one->request.key));
+      throw Question{"this response fits the pattern of an acknowledgement, but the write did not take effect:" + quotation({one}, text) +
+                     "\nIf it guarantees nothing, pass " + option(Meaning::unknown, text) + "\nIf it means success, pass " +
+                     options_with(Meaning::acknowledged, {.pattern = tokens_of(text), .seen = {}})};
     }
     if (std::ranges::all_of(with_meaning(Kind::write, Meaning::acknowledged), [](const Observation* one) { return one->first_value == 0; }))
       throw Question{
           "no write to an existing key was acknowledged. The unmatched responses were" + quotation(unexplained(Kind::write)) +
           "\nThe --write request must work for both new and existing keys, and --acknowledged must match the response in each case."};
+  }
+
+  void expect_no_success_without_server() const {
+    if (!given_.rules_for(Meaning::acknowledged).empty()) return;
+    const RuleSet rules(api_);
+    for (const Observation& one : all_) {
+      if (one.phase != Phase::without_server || rules.interpret(one.request, one.response).meaning != Meaning::acknowledged) continue;
+      throw Question{"the --write command gives its usual response even if it cannot reach the node:\n  " + one.response.text +
+                     "\nClio needs a command whose exit status or output shows whether the store has acknowledged the write."};
+    }
+  }
+
+  /// Setting such a response aside could hide a lost write or a stale read. The user's own rules settle what the probe cannot refute.
+  void expect_no_success(const Shape& shape, const RuleSet& rules) const {
+    const auto is_evidence = [&](const Observation* one) {
+      return one->phase == Phase::main && (shape.kind == Kind::write || (one->last_value != 0 && !hints_.no_missing));
+    };
+    const auto sample = std::ranges::find_if(shape.seen, is_evidence);
+    if (sample == shape.seen.end()) return;
+    const Interpretation found = rules.interpret((*sample)->request, (*sample)->response);
+    if (found.resembled != Meaning::acknowledged && found.resembled != Meaning::value) return;
+    const Meaning meaning = *found.resembled;
+    const bool is_dropped = shape.kind == Kind::write && std::ranges::min(shape.seen, {}, &Observation::effect)->effect == Effect::none;
+    if (!given_.rules_for(meaning).empty() && !is_dropped) return;
+    const std::string if_rejection = "\nIf it guarantees nothing, pass " + option(Meaning::unknown, shape);
+    if (meaning == Meaning::value) {
+      throw Question{"a read of a key that had been written returned an empty value, or one that no client wrote:" + quotation({shape}) +
+                     "\nThe store may have corrupted a value. If the response means that the key is missing, pass " +
+                     options_with(Meaning::missing, shape) + if_rejection};
+    }
+    throw Question{std::string("this response resembles an acknowledgement, but the write ") +
+                   (is_dropped ? "did not take effect:" : "took effect only later:") + quotation({shape}) + "\nIf it means success, pass " +
+                   options_with(meaning, shape) + if_rejection};
+  }
+
+  /// Returns the options for the present rules with this meaning, and for the shape.
+  [[nodiscard]] std::string options_with(Meaning meaning, const Shape& shape) const {
+    std::vector<std::string> rules = api_.rules_for(meaning);
+    rules.push_back(shape.text());
+    return joined(rules, " ", [&](const std::string& rule) { return option(meaning, rule); });
   }
 
   /// The gate does not warn about these responses.
@@ -293,7 +341,7 @@ class Learner {
     for (const Observation& one : all_) {
       const Interpretation found = rules.interpret(one.request, one.response);
       const bool needs_rule = !found.unmatched.empty() || (api_.protocol == Protocol::lines && !found.meaning && one.response.lines != 1);
-      if (needs_rule && (!one.is_warm_up || found.changed_field.empty())) doubtful.push_back(&one);
+      if (needs_rule && (one.phase == Phase::main || found.changed_field.empty())) doubtful.push_back(&one);
     }
     const Observations values = with_meaning(Kind::read, Meaning::value);
     std::set<std::string> patterns;
@@ -306,19 +354,30 @@ class Learner {
             "a read returned a number that no client wrote:" + quotation({shape.seen.front()}, shape.seen.front()->response.text) +
             "\nThe store may have corrupted a value. If the response has another meaning, pass it as --missing or --unknown."};
       }
+      expect_no_success(shape, rules);
       if (patterns.size() < kRejectionsMax) patterns.insert(shape.text());
     }
     api_.rules[Meaning::rejected].assign(patterns.begin(), patterns.end());
   }
 
+  const Api given_;
   Api api_;
   const std::vector<Observation>& all_;
   Hints hints_;
+  std::vector<Ambiguity> ambiguities_;  ///< learning goes on as if their shapes meant the same, so that the user is asked only once
 };
 
 }  // namespace
 
-Result<Api, Question> learn_rules(Api api, const std::vector<Observation>& observations, const Hints& hints) try {
+Result<Api, Question> learn_rules(Api api, std::vector<Observation> observations, const Hints& hints) try {
+  std::set<std::size_t> writers;
+  for (const Observation& one : observations) {
+    if (one.effect != Effect::none) writers.insert(one.node);
+  }
+  const auto is_follower_read = [&](const Observation& one) {
+    return one.phase == Phase::main && one.request.kind == Kind::read && !writers.contains(one.node);
+  };
+  if (api.reads == Readers::primary) std::erase_if(observations, is_follower_read);
   return Learner(std::move(api), observations, hints).learnt();
 } catch (const Question& question) {
   return Unexpected(question);

@@ -23,6 +23,6 @@ struct Hints {
 
 /// Infers response rules from the observations that probe() returned, and adds them to `api`. If `api` already has rules for a Meaning,
 /// they are kept and none are added. The function never guesses: if a response is ambiguous, it returns a Question.
-[[nodiscard]] Result<Api, Question> learn_rules(Api api, const std::vector<Observation>& observations, const Hints& hints);
+[[nodiscard]] Result<Api, Question> learn_rules(Api api, std::vector<Observation> observations, const Hints& hints);
 
 }  // namespace clio::api

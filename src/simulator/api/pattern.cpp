@@ -9,7 +9,6 @@
 #include <charconv>
 #include <set>
 
-#include "adapters/text/utf8.hpp"
 #include "src/simulator/api/request.hpp"
 
 namespace clio::api {
@@ -24,15 +23,16 @@ std::string_view word_at(std::string_view text) {
   return text.substr(0, static_cast<std::size_t>(std::ranges::find_if_not(text, is_word_character) - text.begin()));
 }
 
+bool is_numeric(std::string_view word) {
+  const bool is_hex = word.size() >= 4 && word.find_first_not_of("abcdefABCDEF") == std::string_view::npos;
+  return is_hex || std::ranges::any_of(word, is_digit);
+}
+
 /// A timestamp, an address or a UUID is one token. "ok:1" is three, so that no wildcard can hide the word.
 std::size_t length_of_token(std::string_view text) {
-  for (const std::string_view placeholder : {"{key}", "{key64}", "{value}", "{value64}", "{number}", "{word}", "{any}"}) {
+  for (const std::string_view placeholder : {"{key}", "{key64}", "{value}", "{value64}", "{number}", "{numeric}", "{word}", "{any}"}) {
     if (text.starts_with(placeholder)) return placeholder.size();
   }
-  const auto is_numeric = [](std::string_view word) {
-    const bool is_hex = word.size() >= 4 && word.find_first_not_of("abcdefABCDEF") == std::string_view::npos;
-    return is_hex || std::ranges::any_of(word, is_digit);
-  };
   std::size_t length = word_at(text).size();
   if (!is_numeric(text.substr(0, length))) return std::max<std::size_t>(length, 1);
   while (text.substr(length, 1).find_first_of(".:-+") == 0 && is_numeric(word_at(text.substr(length + 1))))
@@ -65,6 +65,7 @@ std::string last_word_of(const std::string& name) {
 
 bool fits(const Token& wanted, const Token& found, std::int64_t written) {
   if (wanted.text == "{number}") return found.is_positive_number() || found.text == "{value}";
+  if (wanted.text == "{numeric}") return is_numeric(found.text) || found.is_value();
   if (wanted.text == "{word}") return is_word_character(found.text.front()) || found.is_value();
   return wanted.text == found.text && (!wanted.is_value() || written == 0 || found.value == written);
 }
@@ -123,18 +124,16 @@ std::string text_of(const Tokens& tokens) {
   return text;
 }
 
-std::string abbreviated(const std::string& pattern) {
-  constexpr std::ptrdiff_t kLengthMax = 70, kTokensBefore = 5;
-  if (std::ssize(pattern) <= kLengthMax) return pattern.empty() ? "an empty line" : pattern;
-  Tokens tokens = tokens_of(pattern);
-  const auto elide = [&](Tokens::iterator begin, Tokens::iterator end) {
-    if (end - begin > 1) *begin = {"...", begin->follows_space}, tokens.erase(begin + 1, end);
-  };
-  if (tokens.size() > 1 && tokens[1].text == "(") elide(tokens.begin() + 2, std::ranges::find(tokens, ")", &Token::text));
-  const auto is_long = [&] { return std::ssize(text_of(tokens)) > kLengthMax; };
-  const std::ptrdiff_t value = std::ranges::find_if(tokens, &Token::is_value) - tokens.begin();
-  if (is_long() && value < std::ssize(tokens) && value > kTokensBefore) elide(tokens.begin() + 1, tokens.begin() + value - kTokensBefore);
-  return shortened(text_of(tokens), kLengthMax);
+std::string pattern_text(Tokens tokens, std::size_t length_max) {
+  std::size_t length = 0;
+  for (auto token = tokens.begin(); token != tokens.end(); ++token) {
+    length += token->text.size() + (token->follows_space ? 1 : 0);
+    if (length <= length_max) continue;
+    token->text = "{any}";
+    tokens.erase(token + 1, tokens.end());
+    break;
+  }
+  return text_of(tokens);
 }
 
 std::string field_of(const Tokens& tokens, std::size_t place) {
@@ -152,37 +151,61 @@ bool is_node_name(const Tokens& tokens, std::size_t place) {
   return (separator == ":" || separator == "=") && kFields.contains(last_word_of(field_of(tokens, place)));
 }
 
+bool is_status_code(const Tokens& tokens, std::size_t place) {
+  if (!tokens[place].has_digit()) return false;
+  const std::string field = field_of(tokens, place);
+  for (std::size_t i = place; i > 0 && tokens[i - 1].text != field; --i) {
+    if (tokens[i - 1].has_digit()) return false;
+  }
+  const auto ends_field = [&](const char* end) { return boost::iends_with(field, end); };
+  return field == "rc" || field == "ret" || std::ranges::any_of(std::array{"code", "status", "errno", "err", "error"}, ends_field);
+}
+
+bool is_time(const Tokens& tokens, std::size_t place) {
+  static const std::set<std::string> kFields{"clock", "date", "time", "timestamp", "ts"};
+  return kFields.contains(last_word_of(field_of(tokens, place)));
+}
+
 std::string usual_wildcard(const Tokens& tokens, std::size_t place) {
   static const std::set<std::string> kCounters{"ballot", "commit", "epoch",   "generation", "id",    "idx", "index",
                                                "lsn",    "offset", "rev",     "revision",   "round", "seq", "sequence",
                                                "slot",   "term",   "version", "view",       "zxid"};
-  static const std::set<std::string> kOthers{"addr",     "address", "at",        "by",   "clock",   "coordinator", "date",
-                                             "duration", "elapsed", "from",      "host", "latency", "leader",      "ms",
-                                             "node",     "owner",   "partition", "port", "primary", "replica",     "server",
-                                             "shard",    "time",    "timestamp", "took", "ts",      "uptime"};
-  constexpr std::size_t kLongToken = 8;
+  static const std::set<std::string> kMeasures{"at", "duration", "elapsed", "latency", "ms", "partition", "shard", "took", "uptime"};
+  static const std::set<std::string> kNodes{"addr", "address", "by",   "coordinator", "from",    "host",  "leader",
+                                            "node", "owner",   "port", "primary",     "replica", "server"};
+  constexpr std::size_t kLongToken = 8, kLongInteger = 10;  // a time in seconds has ten digits; a shorter integer may be a code
   const Token& token = tokens[place];
-  if (!token.has_digit()) return "";
+  const bool is_integer = std::ranges::all_of(token.text, is_digit);
+  if (!token.has_digit() || (is_integer && is_status_code(tokens, place))) return "";
   const std::string field = field_of(tokens, place), word = last_word_of(field);
-  const bool names_node = word == "id" && field.size() > 2;                                  // ids of nodes may begin with 0
-  if (boost::iequals(field, "is" + word) || boost::iequals(field, "is_" + word)) return "";  // a flag such as is_leader
-  if (kOthers.contains(word) || names_node) return "{word}";
-  if (!kCounters.contains(word) && token.text.size() < kLongToken) return "";
-  // A counter of 0 often marks a rejection, so {number} does not match it.
-  return token.is_positive_number() ? "{number}" : token.text == "0" ? "" : "{word}";
+  const auto begins_flag = [&](const std::string& verb) {
+    return boost::iequals(field, verb + word) || boost::iequals(field, verb + "_" + word);
+  };
+  if (begins_flag("is") || begins_flag("has")) return "";
+  if (kNodes.contains(word) || (word == "id" && field.size() > 2)) return "{word}";  // ids of nodes may begin with 0
+  // A counter or a time of 0 often marks a rejection, so {number} does not match it.
+  const bool is_duration = is_time(tokens, place) && token.text != "0" && token.text.size() < kLongToken;
+  if (kMeasures.contains(word) || is_duration) return "{numeric}";
+  const bool is_long = token.text.size() >= (is_integer ? kLongInteger : kLongToken);
+  if (token.text == "0" || !(kCounters.contains(word) || is_time(tokens, place) || is_long)) return "";
+  return token.is_positive_number() ? "{number}" : "{numeric}";
 }
 
-bool has_error_word(const Tokens& response) {
+bool is_error_word(const Token& token) {
   static const std::set<std::string> kErrors{"aborted", "busy",     "cannot",  "denied",  "err",        "error",  "exception",
                                              "fail",    "failed",   "failure", "invalid", "pending",    "queued", "redirect",
                                              "refused", "rejected", "retry",   "timeout", "unavailable"};
+  return kErrors.contains(last_word_of(token.text));
+}
+
+bool has_error_word(const Tokens& response) {
   static const std::set<std::string> kNothing{"\"", "]", "0", "false", "nil", "none", "null", "ok"};
   for (std::size_t i = 0; i < response.size(); ++i) {
     const auto text_at = [&](std::size_t place) { return place < response.size() ? boost::to_lower_copy(response[place].text) : ""; };
     std::size_t next = i + 1 + (text_at(i + 1) == "\"" ? 1 : 0);
     const bool is_field = text_at(next) == ":" || text_at(next) == "=";
     next += text_at(next + 1) == "\"" || text_at(next + 1) == "[" ? 2 : 1;
-    if (kErrors.contains(last_word_of(response[i].text)) && !(is_field && kNothing.contains(text_at(next)))) return true;
+    if (is_error_word(response[i]) && !(is_field && kNothing.contains(text_at(next)))) return true;
     if ((text_at(i) == "ok" || text_at(i) == "success") && is_field && text_at(next) == "false") return true;
   }
   return false;
@@ -221,7 +244,7 @@ std::vector<std::size_t> other_numbers(const Tokens& pattern, const Tokens& resp
   if (pattern.size() != response.size()) return {};
   for (std::size_t i = 0; i < pattern.size(); ++i) {
     if (fits(pattern[i], response[i], 0)) continue;
-    const bool are_numbers = response[i].has_digit() && (pattern[i].has_digit() || pattern[i].is_value());
+    const bool are_numbers = response[i].has_digit() && (pattern[i].has_digit() || pattern[i].is_value() || pattern[i].text == "{number}");
     if (!are_numbers && !(is_node_name(pattern, i) && is_node_name(response, i))) return {};
     places.push_back(i);
   }

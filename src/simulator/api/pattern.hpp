@@ -27,17 +27,23 @@ using Tokens = std::vector<Token>;
 /// Splits a response into tokens. Replaces `key`, and each value that the client may have written, with a placeholder such as {value}.
 [[nodiscard]] Tokens masked(std::string_view response, const std::string& key);
 [[nodiscard]] std::string text_of(const Tokens& tokens);
-/// Shortens a long pattern for display. Keeps the first token (for HTTP, the status code) and the text around {value}.
-[[nodiscard]] std::string abbreviated(const std::string& pattern);
+/// Like text_of(), but {any} replaces the end of a text that is longer than `length_max`.
+[[nodiscard]] std::string pattern_text(Tokens tokens, std::size_t length_max);
 
 /// Returns the name of the field that `tokens[place]` belongs to, such as "term" for the 7 in `"term": 7`. The name is the nearest
 /// preceding word, or "number" if there is none.
 [[nodiscard]] std::string field_of(const Tokens& tokens, std::size_t place);
 /// True if `tokens[place]` names a node, because it is the value of a field such as "leader". Such a token may vary between responses.
 [[nodiscard]] bool is_node_name(const Tokens& tokens, std::size_t place);
+/// True if `tokens[place]` is the number in a field such as "code", which says whether a request has succeeded.
+[[nodiscard]] bool is_status_code(const Tokens& tokens, std::size_t place);
+/// True if `tokens[place]` belongs to a field such as "timestamp" or "response_time".
+[[nodiscard]] bool is_time(const Tokens& tokens, std::size_t place);
 /// Guesses from its field name and format whether a token varies between responses, as a Raft term or a timestamp does. If so, returns the
-/// wildcard that should replace the token ({number} or {word}). Otherwise returns "".
+/// wildcard that should replace the token ({number}, {numeric} or {word}). Otherwise returns "".
 [[nodiscard]] std::string usual_wildcard(const Tokens& tokens, std::size_t place);
+/// True for a word such as "error" or "queued".
+[[nodiscard]] bool is_error_word(const Token& token);
 /// True if the response contains a word such as "error" or "queued". A JSON field such as `"error": null` does not count.
 [[nodiscard]] bool has_error_word(const Tokens& response);
 

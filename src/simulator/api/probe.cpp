@@ -1,16 +1,44 @@
 // Tested by tests/simulator/api/try_test.py.
 #include "src/simulator/api/probe.hpp"
 
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <thread>
 
-#include "src/simulator/api/rules.hpp"
+#include "src/simulator/api/exchange.hpp"
+#include "src/simulator/api/resemblance.hpp"
 
 namespace clio::api {
 namespace {
 
 using namespace std::chrono_literals;
 using Effect = Observation::Effect;
+using Phase = Observation::Phase;
+
+/// Reserves a local port on which nothing listens.
+class ClosedPort {
+ public:
+  ClosedPort() : socket_(socket(AF_INET, SOCK_STREAM, 0)) {
+    sockaddr_in name{};
+    name.sin_family = AF_INET;
+    name.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    socklen_t size = sizeof name;
+    auto* const generic = reinterpret_cast<sockaddr*>(&name);
+    if (bind(socket_, generic, size) == 0 && getsockname(socket_, generic, &size) == 0) port_ = ntohs(name.sin_port);
+  }
+  ~ClosedPort() { close(socket_); }
+  ClosedPort(const ClosedPort&) = delete;
+  ClosedPort& operator=(const ClosedPort&) = delete;
+
+  [[nodiscard]] std::string address() const { return "127.0.0.1:" + std::to_string(port_); }
+
+ private:
+  int socket_;
+  std::uint16_t port_ = 0;
+};
 
 class Probe {
  public:
@@ -19,10 +47,11 @@ class Probe {
   std::vector<Observation> run(std::chrono::milliseconds warm_up) {
     if (!warms_up(warm_up)) return std::move(seen_);
     std::this_thread::sleep_for(3s);  // the last nodes may still be joining
-    context_.is_warm_up = false;
+    context_.phase = Phase::main;
     silence_ = std::max(50ms, 3 * longest_gap_);
     const std::size_t keys = std::max<std::size_t>(8, 3 * addresses_.size());
     for (std::size_t key = 0; key < keys; ++key) try_key(key % addresses_.size(), key < addresses_.size() ? 5 : 2);
+    if (api_.protocol == Protocol::command) try_without_server();
     return std::move(seen_);
   }
 
@@ -30,7 +59,6 @@ class Probe {
   using Clock = std::chrono::steady_clock;
 
   bool warms_up(std::chrono::milliseconds limit) {
-    context_.is_warm_up = true;
     const Clock::time_point end = Clock::now() + limit;
     int successes = 0;
     for (std::size_t turn = 0; successes < 2 && (Clock::now() < end || turn < 2 * addresses_.size()); ++turn) {
@@ -59,9 +87,23 @@ class Probe {
     for (int i = 0; i < 2; ++i) read_everywhere();
   }
 
+  void try_without_server() {
+    context_.phase = Phase::without_server;
+    begin_key();
+    const ClosedPort closed;
+    const std::vector<std::string> nowhere(addresses_.size(), closed.address());
+    for (const Request& request : {Request{Kind::read, key_}, Request{Kind::write, key_, ++values_}}) {
+      const bool can_be_redirected = bytes_of(api_, request, {nowhere}) != bytes_of(api_, request, {addresses_});
+      if (!can_be_redirected) continue;
+      Observation& one = seen_.emplace_back(context_);
+      one.request = request;
+      one.response = send_request(api_, request, {nowhere}, kTimeout, {});
+    }
+  }
+
   void begin_key() {
     key_ = "k" + std::to_string(keys_++);
-    context_ = {.is_warm_up = context_.is_warm_up};
+    context_ = {.phase = context_.phase};
   }
 
   /// True if it has taken effect.
@@ -116,13 +158,16 @@ class Probe {
     };
     Observation& one = seen_.emplace_back(context_);
     one.request = request, one.node = node;
-    one.response = send_request(api_, request, addresses_[node], kTimeout, silence);
+    one.request.id = seen_.size();
+    one.request.client = 1 + keys_ % kClients;  // a response that repeats the id must show that it varies
+    one.response = send_request(api_, one.request, {addresses_, node}, kTimeout, silence);
     one.took = std::chrono::ceil<std::chrono::milliseconds>(last_bytes.value_or(Clock::now()) - begin);
-    timeouts = one.took >= kTimeout && !context_.is_warm_up ? timeouts + 1 : 0;
+    timeouts = one.took >= kTimeout && context_.phase == Phase::main ? timeouts + 1 : 0;
     return one.response;
   }
 
   static constexpr std::chrono::milliseconds kTimeout = 3s;
+  static constexpr std::int64_t kClients = 8;
 
   const Api& api_;
   const std::vector<std::string>& addresses_;

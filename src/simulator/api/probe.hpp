@@ -12,12 +12,14 @@ namespace clio::api {
 /// One request that probe() sent, its response, and what was known about the key at that time.
 struct Observation {
   enum class Effect : std::uint8_t { none, late, immediate };
+  /// `without_server` is only for commands, whose response to an unreachable node may look like any other.
+  enum class Phase : std::uint8_t { warm_up, main, without_server };
 
   Request request;
   std::size_t node = 0;
   Response response = {};
   std::chrono::milliseconds took{0};  ///< the time until the last byte of the response arrived
-  bool is_warm_up = false;
+  Phase phase = Phase::warm_up;
   bool key_is_new = true;        ///< true if no write of the key was sent before this request
   std::int64_t first_value = 0;  ///< the first value successfully written to the key before this request; 0 if none
   std::int64_t last_value = 0;   ///< the last value successfully written to the key before this request; 0 if none

@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "adapters/json/shallow_json.hpp"
+#include "adapters/text/shell_word.hpp"
 #include "src/support/text/replace_all.hpp"
 
 namespace clio::api {
@@ -36,23 +37,64 @@ std::string json_escaped(const std::string& text) {
   return quoted.substr(1, quoted.size() - 2);
 }
 
-/// Inserted text is not searched for placeholders again.
-std::string filled(std::string_view text, const Request& request, Escape escape) {
+using Placeholders = std::map<std::string_view, std::string>;
+
+Placeholders placeholders_of(const Request& request) {
   const std::string value = std::to_string(kValueBase + request.value), expected = std::to_string(kValueBase + request.expected);
-  const std::map<std::string_view, std::string> values{{"{key}", request.key},
-                                                       {"{value}", value},
-                                                       {"{expected}", expected},
-                                                       {"{key64}", base64_of(request.key)},
-                                                       {"{value64}", base64_of(value)},
-                                                       {"{expected64}", base64_of(expected)},
-                                                       {"{length}", std::to_string(value.size())}};
+  return {{"{key}", request.key},
+          {"{value}", value},
+          {"{expected}", expected},
+          {"{key64}", base64_of(request.key)},
+          {"{value64}", base64_of(value)},
+          {"{expected64}", base64_of(expected)},
+          {"{length}", std::to_string(value.size())},
+          {"{request_id}", std::to_string(request.id)},
+          {"{client_id}", std::to_string(request.client)}};
+}
+
+/// `escape` gets the text so far and the text to insert. Inserted text is not searched for placeholders again.
+template <class EscapeAfter>
+std::string filled_with(std::string_view text, const Placeholders& values, const EscapeAfter& escape) {
   std::string result;
   while (!text.empty()) {
     const auto found = values.find(text.substr(0, text.find('}') + 1));
-    result += found == values.end() ? std::string(1, text.front()) : escape(found->second);
+    result += found == values.end() ? std::string(1, text.front()) : escape(result, found->second);
     text.remove_prefix(found == values.end() ? 1 : found->first.size());
   }
   return result;
+}
+
+std::string filled(std::string_view text, const Request& request, Escape escape) {
+  return filled_with(text, placeholders_of(request), [&](const std::string&, const std::string& inserted) { return escape(inserted); });
+}
+
+/// Returns the quotation mark that is open at the end of this part of a shell command, or "".
+std::string open_quote(const std::string& command) {
+  char open = 0;
+  for (std::size_t i = 0; i < command.size(); ++i) {
+    const char c = command[i];
+    if (c == '\\' && open != '\'') {
+      ++i;
+    } else if (c == open) {
+      open = 0;
+    } else if (open == 0 && (c == '\'' || c == '"')) {
+      open = c;
+    }
+  }
+  return open == 0 ? "" : std::string(1, open);
+}
+
+std::string command_line(const std::string& text, const Request& request, const Target& target) {
+  const std::string& address = target.address();
+  Placeholders values = placeholders_of(request);
+  values["{address}"] = address;
+  values["{host}"] = address.substr(0, address.rfind(':'));
+  values["{port}"] = address.substr(address.rfind(':') + 1);
+  values["{addresses}"] = joined(target.addresses, ",");
+  return filled_with(text, values, [](const std::string& before, const std::string& inserted) {
+    const std::string word = shell_quoted(inserted);
+    return word == inserted ? word : open_quote(before) + word + open_quote(before);
+  });
 }
 
 struct HttpTemplate {
@@ -144,16 +186,27 @@ std::optional<std::string> lack_of_template(const Api& api, Kind kind) {
   if (api.protocol != Protocol::http) return std::nullopt;
   const HttpTemplate parts(text);
   if (!parts.path.starts_with('/') || !std::ranges::all_of(parts.method, [](unsigned char c) { return std::isupper(c) != 0; }))
-    return "METHOD /PATH [BODY] without a host, such as 'PUT /kv/{key} {value}'. If the store does not use HTTP, choose the protocol "
-           "'lines' or 'resp'";
+    return std::string(
+               "METHOD /PATH [BODY] without a host, such as 'PUT /kv/{key} {value}'. For lines of text or Redis commands, choose "
+               "the protocol 'lines' or 'resp'. ") +
+           kOtherProtocols;
   if (parts.has_json() && parse_shallow<nlohmann::json>(parts.body_for({kind, "k0", 1, 2}), nullptr, false).is_discarded())
     return R"(a body that is valid JSON, such as {"key": "{key}", "value": "{value}"})";
   return std::nullopt;
 }
 
-std::optional<std::string> bytes_of(const Api& api, const Request& request, const std::string& address) {
+bool chooses_node(const Api& api) {
+  const auto names_node = [](const std::string& command) {
+    const auto is_in_command = [&](const char* placeholder) { return command.find(placeholder) != std::string::npos; };
+    return command.empty() || std::ranges::any_of(std::array{"{address}", "{host}", "{port}"}, is_in_command);
+  };
+  return api.protocol != Protocol::command || std::ranges::all_of(std::array{api.write, api.read, api.cas}, names_node);
+}
+
+std::optional<std::string> bytes_of(const Api& api, const Request& request, const Target& target) {
   switch (api.protocol) {
-    case Protocol::http: return http_request(api, request, address);
+    case Protocol::command: return command_line(template_for(api, request.kind), request, target);
+    case Protocol::http: return http_request(api, request, target.address());
     case Protocol::resp: return resp_request(template_for(api, request.kind), request);
     case Protocol::lines: break;
   }

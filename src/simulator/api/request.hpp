@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -19,14 +20,26 @@ struct Request {
   Kind kind = Kind::read;
   std::string key;
   std::int64_t value = 0, expected = 0;
+  std::uint64_t id = 1;  ///< unique within a run, and higher than that of the client's earlier requests
+  std::size_t client = 1;
+};
+
+/// The node that gets a request, as an index into the addresses of all nodes.
+struct Target {
+  std::span<const std::string> addresses;
+  std::size_t node = 0;
+
+  [[nodiscard]] const std::string& address() const { return addresses[node]; }
 };
 
 [[nodiscard]] std::string base64_of(std::string_view bytes);
 [[nodiscard]] const std::string& template_for(const Api& api, Kind kind);
 /// Returns nullopt if the request template for `kind` is valid. Otherwise returns what was expected, such as "a template with {key}".
 [[nodiscard]] std::optional<std::string> lack_of_template(const Api& api, Kind kind);
-/// Returns the bytes to send to `address`, or nullopt if the protocol cannot encode the key (for example, Protocol::lines cannot encode a
-/// key that contains a space).
-[[nodiscard]] std::optional<std::string> bytes_of(const Api& api, const Request& request, const std::string& address);
+/// False if a command leaves the choice of the node to the client program.
+[[nodiscard]] bool chooses_node(const Api& api);
+/// Returns the bytes to send, or the command to run. Returns nullopt if the protocol cannot encode the key (for example, Protocol::lines
+/// cannot encode a key that contains a space).
+[[nodiscard]] std::optional<std::string> bytes_of(const Api& api, const Request& request, const Target& target);
 
 }  // namespace clio::api

@@ -12,7 +12,6 @@
 #include <set>
 
 #include "adapters/json/shallow_json.hpp"
-#include "adapters/systems/timed_socket.hpp"
 #include "adapters/text/utf8.hpp"
 
 namespace clio::api {
@@ -140,43 +139,21 @@ Response parse_resp(std::string_view bytes) {
 Response parse_response(Protocol protocol, std::string_view bytes, bool is_closed) {
   if (bytes.size() > kResponseBytesMax) return {State::malformed, "the response is larger than 16 KiB"};
   if (bytes.empty()) return {};
-  if (protocol != Protocol::lines) return protocol == Protocol::http ? parse_http(with_strict_head(bytes), is_closed) : parse_resp(bytes);
+  if (protocol == Protocol::http) return parse_http(with_strict_head(bytes), is_closed);
+  if (protocol == Protocol::resp) return parse_resp(bytes);
   return {State::unframed, one_line(bytes), bytes.ends_with('\n') ? static_cast<std::size_t>(std::ranges::count(bytes, '\n')) : 0};
 }
 
-Response send_request(const Api& api, const Request& request, const std::string& address, std::chrono::milliseconds timeout,
-                      const Silence& silence) try {
-  const auto left = [end = std::chrono::steady_clock::now() + timeout] {
-    return std::chrono::ceil<std::chrono::milliseconds>(end - std::chrono::steady_clock::now());
-  };
-  const std::optional<std::string> sent = bytes_of(api, request, address);
-  if (!sent) return {State::unsent, "the lines protocol does not support a key with a space or a control character"};
-  systems::TimedSocket socket(address, static_cast<int>(timeout.count() / 2));  // that leaves time for another node
-  socket.connect();
-  socket.begin_requests();
-  socket.start_timeout(left());
-  socket.send(*sent);
+Response response_of_command(int exit_status, const std::string& output, const std::string& errors) {
+  if (output.size() + errors.size() > kResponseBytesMax) return {State::malformed, "the response is larger than 16 KiB"};
+  const std::string plain = one_line("exit " + std::to_string(exit_status) + " " + one_line(output));
+  if (errors.empty()) return {State::framed, plain};
+  return {.state = State::framed, .text = one_line(plain + " " + one_line(errors)), .without_errors = plain};
+}
 
-  std::string bytes;
-  std::array<char, 16384> buffer{};
-  for (;;) {
-    const std::optional<std::size_t> size = left().count() > 0 ? socket.try_receive(buffer) : std::nullopt;
-    bytes.append(buffer.data(), size.value_or(0));
-    Response response = parse_response(api.protocol, bytes, size == 0U);
-    if (response.state == State::incomplete) {
-      if (!size) return {State::incomplete, bytes.empty() ? "no response in time" : "no complete response in time"};
-      if (size == 0U)
-        return {State::incomplete,
-                "the server closed the connection " + std::string(bytes.empty() ? "without a response" : "during its response")};
-      continue;
-    }
-    const bool may_continue = api.protocol == Protocol::lines && response.has_arrived() && size > 0U;
-    const std::chrono::milliseconds wait = may_continue ? std::min(silence(response), left()) : std::chrono::milliseconds(0);
-    if (wait.count() <= 0) return response;
-    socket.start_timeout(wait);
-  }
-} catch (const systems::Lost& lost) {
-  return {lost.sent ? State::incomplete : State::unsent, lost.why.substr(address.size() + 2)};
+std::size_t status_length(Protocol protocol) {
+  if (protocol == Protocol::command) return 2;
+  return protocol == Protocol::http ? 1 : 0;
 }
 
 }  // namespace clio::api

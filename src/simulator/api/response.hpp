@@ -1,8 +1,6 @@
 #pragma once
 
-#include <chrono>
 #include <cstddef>
-#include <functional>
 #include <string>
 #include <string_view>
 
@@ -23,8 +21,9 @@ struct Response {
     framed
   };
   State state = State::incomplete;
-  std::string text = {};  ///< one line of UTF-8: the text that rules are matched against, or the reason why there is no response
-  std::size_t lines = 0;  ///< for the protocol `lines`: the number of lines, or 0 if the last line is not terminated
+  std::string text = {};            ///< one line of UTF-8: the text that rules are matched against, or the reason why there is no response
+  std::size_t lines = 0;            ///< for the protocol `lines`: the number of lines, or 0 if the last line is not terminated
+  std::string without_errors = {};  ///< for a command that wrote to its standard error: `text` without that part
 
   [[nodiscard]] bool has_arrived() const { return state == State::unframed || state == State::framed; }
 };
@@ -35,11 +34,10 @@ struct Response {
 /// themselves are omitted. A JSON body is normalised: its fields are sorted and its whitespace is removed.
 [[nodiscard]] Response parse_response(Protocol protocol, std::string_view bytes, bool is_closed);
 
-/// A callback that returns how long to wait for more data before the lines received so far count as the complete response.
-using Silence = std::function<std::chrono::milliseconds(const Response& so_far)>;
+/// Returns the response of a command, such as "exit 0 OK".
+[[nodiscard]] Response response_of_command(int exit_status, const std::string& output, const std::string& errors);
 
-/// Sends the request once, on a new connection, and waits up to `timeout` for the response.
-[[nodiscard]] Response send_request(const Api& api, const Request& request, const std::string& address, std::chrono::milliseconds timeout,
-                                    const Silence& silence);
+/// The number of tokens with which a response of this protocol states its status: the HTTP status code, or "exit" and the exit status.
+[[nodiscard]] std::size_t status_length(Protocol protocol);
 
 }  // namespace clio::api

@@ -2,32 +2,25 @@
 #include "src/simulator/api/rules.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/predicate.hpp>
+
+#include "src/simulator/api/resemblance.hpp"
+#include "src/simulator/run/coverage.hpp"
 
 namespace clio::api {
 namespace {
 
-/// Another number in such a place is an error code, and not a counter that has changed. In "OK 3", it is a counter.
-bool is_error_code(const Tokens& response, std::size_t place) {
-  const std::string field = field_of(response, place);
-  const bool is_flag = (boost::iequals(field, "ok") || boost::iequals(field, "success")) && response[place - 1].text != field;
-  return (is_flag && !response[place - 1].has_digit()) ||
-         std::ranges::any_of(std::array{"code", "status", "errno", "err", "error"},
-                             [&](const char* end) { return boost::iends_with(field, end); });
-}
+constexpr std::size_t kSuggestedLengthMax = 1000;
 
-/// True if the response is the pattern without its value.
-bool lacks_only_value(Tokens pattern, const Tokens& response) {
-  return std::erase_if(pattern, [](const Token& token) { return token.is_value(); }) > 0 && match(pattern, response);
+/// Returns a pattern that the user can pass as a rule.
+std::string suggested_rule(const Tokens& response) {
+  Tokens pattern = response;
+  for (std::size_t i = 0; i < response.size(); ++i) {
+    if (const std::string wildcard = usual_wildcard(response, i); !wildcard.empty()) pattern[i].text = wildcard;
+  }
+  return pattern_text(std::move(pattern), kSuggestedLengthMax);
 }
 
 }  // namespace
-
-bool looks_like_error(Protocol protocol, const Tokens& response) {
-  const std::string first = response.empty() ? "" : response.front().text;
-  if (protocol == Protocol::http && (!first.starts_with('2') || first == "202")) return true;
-  return (protocol == Protocol::resp && first == "-") || has_error_word(response);
-}
 
 RuleSet::RuleSet(const Api& api) : protocol_(api.protocol) {
   using enum Meaning;
@@ -44,43 +37,76 @@ RuleSet::RuleSet(const Api& api) : protocol_(api.protocol) {
 
 Interpretation RuleSet::interpret(const Request& request, const Response& response) const {
   if (!response.has_arrived()) return {};
-  Tokens tokens = masked(response.text, request.key);
+  const Tokens tokens = masked(response.text, request.key);
   for (const auto& [meaning, pattern] : of_kind(request.kind)) {
     const bool is_update = meaning == Meaning::acknowledged || meaning == Meaning::swapped;
     if (const auto value = match(pattern, tokens, is_update ? request.value : 0)) return {meaning, *value};
   }
-  const bool may_be_cut = response.state == Response::State::unframed && response.lines == 0;
-  const auto truncations =
-      std::ranges::count_if(of_kind(request.kind), [&](const Rule& rule) { return is_beginning_of(rule.pattern, tokens); });
-  const auto is_empty_value = [&](const Rule& rule) { return rule.meaning == Meaning::value && lacks_only_value(rule.pattern, tokens); };
+  // A program that has printed a value may also have logged a warning.
+  for (const auto& [meaning, pattern] : of_kind(request.kind)) {
+    if (meaning != Meaning::value || response.without_errors.empty()) continue;
+    if (const auto value = match(pattern, masked(response.without_errors, request.key))) return {meaning, *value};
+  }
+  return of_unmatched(request.kind, tokens, response);
+}
+
+Interpretation RuleSet::of_unmatched(Kind kind, const Tokens& tokens, const Response& response) const {
+  const bool is_unframed = response.state == Response::State::unframed;
+  const bool may_be_cut = is_unframed && response.lines == 0;
+  const auto is_continued_by = [&](const Rule& rule) { return is_unframed && is_beginning_of(rule.pattern, tokens); };
+  const auto truncations = std::ranges::count_if(of_kind(kind), is_continued_by);
   if (may_be_cut && truncations > 0) return {};
   // A crash can also end a response after a whole line, such as a greeting with which several rules begin.
-  const bool may_be_greeting = response.state == Response::State::unframed && truncations > 1;
-  if (!tokens.empty() && std::ranges::any_of(of_kind(request.kind), is_empty_value))
-    return {.unmatched = text_of(tokens), .changed_field = may_be_greeting ? "" : "{value}"};
-  if (may_be_greeting) return {};
+  const bool may_be_greeting = truncations > 1;
+  const auto is_damaged = [&](const Rule& rule) {
+    return rule.meaning == Meaning::value && has_damaged_value(protocol_, rule.pattern, tokens);
+  };
+  const bool has_other_value = std::ranges::any_of(of_kind(kind), is_damaged);
+  if (may_be_greeting) return {.unmatched = has_other_value ? suggested_rule(tokens) : ""};
+  if (has_other_value) return {.unmatched = suggested_rule(tokens), .changed_field = run::kOtherValue, .resembled = Meaning::value};
 
-  Interpretation unmatched;
-  bool is_error = looks_like_error(protocol_, tokens);
-  for (const Rule& rule : of_kind(request.kind)) {
-    if (rule.meaning >= Meaning::rejected) continue;
-    const bool has_status = protocol_ == Protocol::http && !rule.pattern.empty() && rule.pattern.front().text == tokens.front().text;
-    if (rule.meaning == Meaning::missing && has_status && !tokens.front().text.starts_with('2')) is_error = false;  // another kind of 404
-    const std::vector<std::size_t> places = other_numbers(rule.pattern, tokens);
-    if (places.empty() || (protocol_ == Protocol::http && !has_status)) continue;
-    const auto is_value = [&](std::size_t place) { return rule.pattern[place].is_value(); };
-    if (std::ranges::any_of(places, [&](std::size_t place) { return !is_value(place) && is_error_code(tokens, place); })) return {};
-    if (rule.meaning == Meaning::value && std::ranges::all_of(places, is_value))
-      return {.unmatched = text_of(tokens), .changed_field = may_be_cut && places.back() + 1 == tokens.size() ? "" : "{value}"};
-    unmatched.changed_field = field_of(tokens, places.front());
+  for (const Rule& rule : of_kind(kind)) {
+    if (std::optional<Interpretation> near = as_near_match(rule, tokens, may_be_cut)) return *std::move(near);
   }
-  if (unmatched.changed_field.empty() && is_error) return {};
-  const Tokens literal = tokens;
-  for (std::size_t i = 0; i < tokens.size(); ++i) {
-    if (const std::string wildcard = usual_wildcard(literal, i); !wildcard.empty()) tokens[i].text = wildcard;
-  }
-  unmatched.unmatched = text_of(tokens);
-  return unmatched;
+  const std::optional<Meaning> resembled = truncations == 0 ? success_resembled_by(kind, tokens) : std::nullopt;
+  if (!resembled && is_error(kind, tokens)) return {};
+  return {.unmatched = suggested_rule(tokens), .changed_field = resembled ? run::kLikeSuccess : "", .resembled = resembled};
+}
+
+/// Returns nullopt unless only numbers or node names differ from the rule.
+std::optional<Interpretation> RuleSet::as_near_match(const Rule& rule, const Tokens& tokens, bool may_be_cut) const {
+  if (rule.meaning >= Meaning::rejected || !has_same_status(protocol_, rule.pattern, tokens)) return std::nullopt;
+  const std::vector<std::size_t> places = other_numbers(rule.pattern, tokens);
+  if (places.empty()) return std::nullopt;
+  const auto is_value = [&](std::size_t place) { return rule.pattern[place].is_value(); };
+  const auto is_code = [&](std::size_t place) { return !is_value(place) && is_error_code(tokens, place); };
+  if (std::ranges::any_of(places, is_code)) return Interpretation();
+  const bool has_other_value = rule.meaning == Meaning::value && std::ranges::all_of(places, is_value);
+  if (!has_other_value)
+    return Interpretation{
+        .unmatched = suggested_rule(tokens), .changed_field = field_of(tokens, places.front()), .resembled = rule.meaning};
+  const std::string literal = pattern_text(tokens, kSuggestedLengthMax);
+  if (may_be_cut && places.back() + 1 == tokens.size()) return Interpretation{.unmatched = literal};
+  return Interpretation{.unmatched = literal, .changed_field = run::kOtherValue, .resembled = rule.meaning};
+}
+
+bool RuleSet::is_error(Kind kind, const Tokens& tokens) const {
+  // Another kind of 404 may also mean that the key is missing.
+  const auto has_status_of_missing = [&](const Rule& rule) {
+    return rule.meaning == Meaning::missing && has_same_status(protocol_, rule.pattern, tokens);
+  };
+  const bool is_like_missing =
+      protocol_ == Protocol::http && !tokens.front().text.starts_with('2') && std::ranges::any_of(of_kind(kind), has_status_of_missing);
+  return !is_like_missing && looks_like_error(protocol_, tokens);
+}
+
+/// A compare-and-set that finds another value often looks like a success, so its responses never count.
+std::optional<Meaning> RuleSet::success_resembled_by(Kind kind, const Tokens& tokens) const {
+  if (kind == Kind::read) return resembles_value(protocol_, tokens) ? std::optional(Meaning::value) : std::nullopt;
+  const auto is_resembled = [&](const Rule& rule) {
+    return rule.meaning == Meaning::acknowledged && resembles_acknowledgement(protocol_, rule.pattern, tokens);
+  };
+  return std::ranges::any_of(of_kind(kind), is_resembled) ? std::optional(Meaning::acknowledged) : std::nullopt;
 }
 
 std::chrono::milliseconds RuleSet::silence_after(const Request& request, const Response& so_far) const {

@@ -44,9 +44,10 @@ void add_shapes(const Family& family, std::size_t first_place, const std::vector
       const Token& token = tokens[i];
       std::string wildcard = usual_wildcard(tokens, i);
       if (token.is_value() && (kind == Kind::read ? i != value_place : token.value != one->request.value))
-        wildcard = token.text == "{value}" ? "{number}" : "{word}";
-      if (token.has_digit() && wildcard.empty() && varies[i] && token.text != "0")
-        wildcard = token.is_positive_number() ? "{number}" : "{word}";
+        wildcard = token.text == "{value}" ? "{number}" : "{numeric}";
+      const bool is_code = token.is_positive_number() && is_status_code(tokens, i);
+      if (token.has_digit() && wildcard.empty() && varies[i] && token.text != "0" && !is_code)
+        wildcard = token.is_positive_number() ? "{number}" : "{numeric}";
       if ((token.has_digit() || is_node_name(tokens, i)) && std::ranges::count(varying_fields, field_of(tokens, i)) > 0)
         wildcard = "{word}";
       if (!wildcard.empty()) pattern[i].text = wildcard;
@@ -60,7 +61,7 @@ void add_shapes(const Family& family, std::size_t first_place, const std::vector
 
 std::vector<Shape> shapes_of(Protocol protocol, const std::vector<const Observation*>& observations,
                              const std::vector<std::string>& varying_fields) {
-  const std::size_t first_place = protocol == Protocol::http ? 1 : 0;  // the status never varies
+  const std::size_t first_place = status_length(protocol);  // the status never varies
   std::map<std::pair<Kind, std::string>, Family> families;
   for (const Observation* one : observations) {
     if (!one->response.has_arrived()) continue;

@@ -221,6 +221,7 @@ struct ClientRunHooks {
   std::vector<std::pair<std::string, std::string>> environment = {};
   /// Whether the clients are a system's program. If one exits with status 2 before the history begins, it has said why no run can be made.
   bool of_system = false;
+  bool shares_ids = false;  ///< whether the ids of the requests are counted for all clients together
   /// Gets a warning about the run.
   std::function<void(const Warning&)> warned = {};
   /// Whether the result lists the calls.

@@ -107,6 +107,7 @@ void ClientSessions::probe(std::size_t place, std::size_t key, run::Time since, 
         reply.error().why + " (request: " + described(session.client.request()) + ")" +
         (never_spoke ? "; check that the client ends each response with a line break and flushes its output" : ""));
   };
+  request.id = hooks_.shares_ids ? ++last_shared_id_ : 0;
   session.client.ask(std::move(request), config_.liveness, probes_, replied);
 }
 
@@ -140,6 +141,7 @@ void ClientSessions::ask(std::size_t place, ClientRequestLine request,
     }
     then(asked, *reply);
   };
+  request.id = hooks_.shares_ids ? ++last_shared_id_ : 0;
   client.ask(std::move(request), config_.deadline, SessionClient::Accepts::answers, replied);
 }
 

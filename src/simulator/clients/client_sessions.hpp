@@ -96,6 +96,7 @@ class ClientSessions {
   std::vector<std::unique_ptr<Session>> sessions_, replaced_;
   std::set<std::string> noted_reasons_;
   std::size_t next_name_ = 0;
+  std::uint64_t last_shared_id_ = 0;
   AnswerCheck answer_check_;
   bool recording_ = false, history_is_over_ = false;
   bool some_client_answered_ = false;

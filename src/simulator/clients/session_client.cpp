@@ -20,6 +20,7 @@ std::optional<std::string> SessionClient::start(Runtime::Command command) {
   errors_ = ClientErrors(said_);
   line_.clear();
   request_ = {};
+  requests_ = 0;
   command.output = [this](std::string_view bytes) { take_output(bytes); };
   command.errors = [this](std::string_view bytes) { errors_.take(bytes); };
   command.ended = [this](const run::Ending& ending) { lose({.why = ending.text(), .ending = ending}); };
@@ -30,7 +31,8 @@ std::optional<std::string> SessionClient::start(Runtime::Command command) {
 }
 
 void SessionClient::ask(ClientRequestLine request, run::Time timeout, Accepts accepts, std::function<void(const Reply&)> then) {
-  request.id = request_.id + 1;
+  ++requests_;
+  if (request.id == 0) request.id = requests_;
   request_ = std::move(request);
   accepts_ = accepts;
   then_ = std::move(then);
@@ -66,7 +68,7 @@ void SessionClient::take_line(const std::string& line) {
 
 void SessionClient::lose(Loss loss) {
   if (running()) contacts_ = program_->take_contacts();
-  const bool never_answered = starts_ == 1 && request_.id == 1;
+  const bool never_answered = starts_ == 1 && requests_ == 1;
   if (running() && !dismissed_ && (loss.ending || never_answered)) program_->remark_on_refusals();
   kill();
   if (then_)

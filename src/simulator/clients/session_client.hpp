@@ -37,7 +37,8 @@ class SessionClient {
   [[nodiscard]] std::optional<std::string> start(Runtime::Command command);
   [[nodiscard]] bool running() const { return program_ != nullptr; }
 
-  /// Assigns an id to the request and sends it. `then` is called once, asynchronously. Precondition: the client is running and idle.
+  /// Sends the request, with the next id unless it has one. `then` is called once, asynchronously. Precondition: the client is running
+  /// and idle.
   void ask(ClientRequestLine request, run::Time timeout, Accepts accepts, std::function<void(const Reply&)> then);
   /// Returns the request in flight or, if there is none, the most recent request.
   [[nodiscard]] const ClientRequestLine& request() const { return request_; }
@@ -68,6 +69,7 @@ class SessionClient {
   Accepts accepts_ = Accepts::answers;
   std::function<void(const Reply&)> then_;  ///< empty while no request is in flight
   std::uint64_t starts_ = 0;
+  std::uint64_t requests_ = 0;  ///< since the last start
   bool dismissed_ = false;
   std::unique_ptr<Runtime::Program> program_;
 };

@@ -66,6 +66,12 @@ inline constexpr const char* kPeersTalk = "peers-talk";
 /// Calibration reports this if stopping a node never interrupted the updates, so that it could not measure how long a failover takes.
 inline constexpr const char* kUninterrupted = "uninterrupted";
 
+/// Keys of Coverage::changed_fields that name no field: a read returned a value that no client wrote, and a response resembles an
+/// acknowledgement or a value in another way.
+inline constexpr const char *kOtherValue = "{value}", *kLikeSuccess = "{success}";
+/// The key of Coverage::left_out for the reads of missing keys, if the built-in client cannot recognise them.
+inline constexpr const char* kMissingKeys = "read of a missing key";
+
 /// Counts what one or more runs have tested (docs/tested.md). The coverage of several runs is the sum of their coverages. A Share holds two
 /// counts, as in "3 of 10 runs": `asked` is the total (10), and `answered` is the part (3).
 struct Coverage {

@@ -60,7 +60,23 @@ bool claims_lead(std::string_view line) {
                                          "master mode enabled",
                                          "selected new timeline",
                                          "self is new jetstream",
-                                         "became master"};
+                                         "became master",
+                                         "raft leader elected",
+                                         "elected as leader",
+                                         "elected as the leader",
+                                         "elected myself",
+                                         "i was elected",
+                                         "become the leader",
+                                         "becomes the leader",
+                                         "became the new leader",
+                                         "i am the new leader",
+                                         "i'm the leader",
+                                         "promoted to leader",
+                                         "state changed to leader",
+                                         "from candidate to leader",
+                                         "acquired leadership",
+                                         "gained leadership",
+                                         "assuming leadership"};
   return text_before(kWords, in_lower_case(line)).has_value();
 }
 

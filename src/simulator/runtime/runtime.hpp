@@ -127,6 +127,8 @@ class Runtime {
   [[nodiscard]] virtual std::optional<std::string> run_until(const std::function<bool()>& done) = 0;
   /// Call this whenever an operation has ended. The simulator counts operations in order to detect endless message loops (flood.hpp).
   virtual void operation_ended() {}
+  /// True if a simulated server keeps reading from connections that have ended. remarks() then says so.
+  [[nodiscard]] virtual bool polls_closed_connections() const { return false; }
   /// The signal that has stopped run_until(), or 0.
   [[nodiscard]] virtual int stop_signal() const { return 0; }
   /// True if the run was stopped by one of the simulator's limits, or because its time was up (kLimitSignal).
@@ -140,7 +142,7 @@ class Runtime {
   /// Returns the port that other programs connect to in order to reach the node's own_port(). In real time, this is the port of a proxy.
   [[nodiscard]] virtual std::uint16_t reached_port(const std::string& name, std::size_t node) = 0;
   [[nodiscard]] virtual bool listening(std::uint16_t own_port) const = 0;
-  /// Returns the node's listening sockets. Returns nullopt unless the run is simulated and its nodes have roles (run::Roles).
+  /// Returns the node's listening sockets. Returns nullopt unless the run is simulated.
   [[nodiscard]] virtual std::optional<std::vector<tracer::Listener>> listeners(std::size_t /*node*/) const { return std::nullopt; }
   /// Returns the path under which programs see the run's data directory. Each node keeps its data in a subdirectory named after the node.
   [[nodiscard]] virtual std::string seen_folder() const = 0;

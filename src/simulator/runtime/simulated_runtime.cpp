@@ -33,6 +33,8 @@ namespace {
 using tracer::HostId;
 using tracer::Packet;
 
+constexpr std::uint64_t kReadsOfEndsMax = 300'000;  // a correct server reads the end of each connection about once
+
 /// "connect", "5 bytes: PING.", "datagram of 2 bytes: hi".
 std::string packet_text(const Packet& packet) {
   switch (packet.kind) {
@@ -98,6 +100,7 @@ class SimulatedRuntime final : public Runtime {
       flood_.count(
           now(), [&] { return name_of(packet.from) + " sends to itself"; }, packet.bytes);
     };
+    options.read_end = [this](HostId host) { count_read_of_end(host); };
     options.tracks_syncs = hits_disks(config);
     options.interrupted = [] { return StopOnSignal::asked().load(); };
     options.sync_time = config.faults.sync * tracer::kMicrosecond;
@@ -143,6 +146,7 @@ class SimulatedRuntime final : public Runtime {
     return stopped_;
   }
   void operation_ended() override { flood_.operation_ended(); }
+  [[nodiscard]] bool polls_closed_connections() const override { return reads_of_ends_ >= kReadsOfEndsMax; }
   [[nodiscard]] int stop_signal() const override { return stop_signal_; }
   [[nodiscard]] bool reached_limit() const override { return reached_own_limit_ || Runtime::reached_limit(); }
 
@@ -166,7 +170,7 @@ class SimulatedRuntime final : public Runtime {
   std::uint16_t reached_port(const std::string& name, std::size_t node) override { return own_port(name, node); }
   [[nodiscard]] bool listening(std::uint16_t port) const override { return simulator_->listening(port); }
   [[nodiscard]] std::optional<std::vector<tracer::Listener>> listeners(std::size_t node) const override {
-    return roles_.empty() ? std::nullopt : std::optional(simulator_->listeners(static_cast<HostId>(node)));
+    return simulator_->listeners(static_cast<HostId>(node));
   }
   [[nodiscard]] std::string seen_folder() const override { return std::string(tracer::kDataFolder); }
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return simulator_->with_real_paths(text); }
@@ -315,6 +319,13 @@ class SimulatedRuntime final : public Runtime {
     if (std::ranges::count(causes_, remark.code, &Warning::code) == 0) causes_.push_back(std::move(remark));
   }
 
+  void count_read_of_end(HostId host) {
+    if (host >= nodes_ || ++reads_of_ends_ != kReadsOfEndsMax) return;
+    add_cause({"closed-connections", name_of(host) + " keeps reading from connections that the other side has closed, which slows the "
+                                                     "simulation. A server must close a connection once a read returns 0 bytes (EOF). "
+                                                     "A client of your own can keep its connection open (docs/own-server.md)"});
+  }
+
   void remark_on_date(const std::string& program) {
     add_cause({"simulated-date",
                "the " + program + " reports that a certificate is not yet valid. The simulated date is " + run::text_of_date(date_) +
@@ -459,6 +470,7 @@ class SimulatedRuntime final : public Runtime {
   std::map<HostId, std::set<HostId>> gateways_;
   std::vector<Warning> causes_;  ///< limits of the simulator that may be why a program has failed
   std::optional<std::string> stopped_;
+  std::uint64_t reads_of_ends_ = 0;
   int stop_signal_ = 0;
   bool reached_own_limit_ = false;
   bool follows_plan_ = true;

@@ -93,6 +93,8 @@ struct Launch {
   Versions versions = {};
   Texts finally = {};  ///< commands that must succeed after the faults
   StartOptions start = {};
+  /// The ports that the client will use, if the servers' command does not say where they listen. Used only in the simulator.
+  std::vector<std::uint16_t> ports_of_client = {};
 
   /// Returns the membership and versions at the start of a run.
   [[nodiscard]] run::Changes changes() const;

@@ -24,7 +24,9 @@ Readiness::Readiness(Runtime& runtime, const Launch& launch, const std::string& 
       command_(filled_in(command, launch, runtime, view_of_client(launch, 0))),
       timeout_(timeout) {
   for (std::size_t node = 0; node < launch.nodes; ++node) {
-    const std::uint16_t port = own_port_of(launch, runtime, "", node);
+    const std::vector<std::uint16_t>& fixed = launch.ports_of_client;
+    const bool follows_client = !fixed.empty() && runtime.kind() == RuntimeKind::sim;
+    const std::uint16_t port = follows_client ? fixed[node % fixed.size()] : own_port_of(launch, runtime, "", node);
     ports_.push_back(launch.of_node(node).listens == Listens::on_any_port ? 0 : port);
   }
 }
@@ -78,7 +80,9 @@ std::optional<std::string> Readiness::silence_of(std::size_t node) const {
   const std::uint16_t port = ports_[node];
   const std::string silence = port == 0 ? "does not listen on any port" : "does not listen on its port " + std::to_string(port);
   const std::optional<std::vector<tracer::Listener>> listeners = runtime_.listeners(node);
-  if (!listeners) return port == 0 || runtime_.listening(port) ? std::nullopt : std::optional(silence);
+  const bool shares_ports = !listeners || launch_.roles.empty();
+  if (shares_ports && (port == 0 || runtime_.listening(port))) return std::nullopt;
+  if (!listeners) return silence;
   std::set<std::uint16_t> others;
   bool is_local = false;
   for (const tracer::Listener& one : *listeners) {
@@ -86,11 +90,12 @@ std::optional<std::string> Readiness::silence_of(std::size_t node) const {
     is_local = is_local || one.port == port;
     if (one.is_stream) others.insert(one.port);
   }
+  const std::string instead = ", but on " + joined(others, ", ", [](std::uint16_t other) { return std::to_string(other); });
+  if (shares_ports) return others.empty() ? silence : silence + instead;
   if (is_local)
     return "listens on " + std::to_string(port) + " only at localhost, which other hosts cannot reach; make it listen on {host}";
   if (others.empty()) return silence + R"(; if the node needs no port, set "port": "none" in its role)";
-  return silence + ", but on " + joined(others, ", ", [](std::uint16_t other) { return std::to_string(other); }) +
-         R"(; set "port" in its role to the port that it uses)";
+  return silence + instead + R"(; set "port" in its role to the port that it uses)";
 }
 
 std::optional<std::size_t> Readiness::silent_node(const run::Cluster::Group& group) const {
@@ -111,7 +116,11 @@ std::string Readiness::missing() const {
 std::string Readiness::advice() const {
   const std::string slow = "If the servers need more time, raise --liveness.";
   if (!command_.empty() || !launch_.roles.empty()) return "\n" + slow;
-  return "\nEach server must listen on 127.0.0.1 at {port}, which equals that server's entry in {ports}. " + slow;
+  if (!launch_.ports_of_client.empty() && runtime_.kind() == RuntimeKind::sim)
+    return "\nThe servers must listen on the ports in --addresses. " + slow;
+  return "\nEach server must listen on 127.0.0.1 at {port}, which equals that server's entry in {ports}. In the simulator, "
+         "clio try also accepts fixed ports, as in --addresses 127.0.0.1:4001,127.0.0.1:4002. " +
+         slow;
 }
 
 }  // namespace clio

@@ -10,6 +10,7 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
+#include "checker/support/number_text.hpp"
 #include "src/simulator/api/api.hpp"
 #include "src/simulator/run/finding.hpp"
 #include "src/simulator/runtime/capture.hpp"
@@ -20,6 +21,7 @@
 #include "src/simulator/servers/server_faults.hpp"
 #include "src/simulator/servers/server_file.hpp"
 #include "src/simulator/servers/servers.hpp"
+#include "src/support/text/commas.hpp"
 #include "src/support/text/secrets.hpp"
 #include "src/support/text/server_urls.hpp"
 #include "src/support/text/words.hpp"
@@ -74,11 +76,26 @@ Result<Launch, std::string> with_checks_of(const ServersToRun& run, Result<Launc
   return launch;
 }
 
+/// Throws WrongMember.
+api::Api api_of(const ServersToRun& run) { return api::api_in(Members(parsed(run.api), "api"), api::Rules::optional); }
+
+std::vector<std::uint16_t> ports_in(const std::string& addresses) {
+  std::vector<std::uint16_t> ports;
+  for (const std::string& address : split_at_commas(addresses)) {
+    if (!read_number_text(address.substr(address.rfind(':') + 1), ports.emplace_back())) return {};
+  }
+  return ports;
+}
+
 /// The command gets the Api in a variable, so that its placeholders are not mistaken for those of servers.
-Result<std::string, std::string> built_in_client(const std::string& api) try {
-  const std::string addresses = api::api_in(Members(parsed(api), "api"), api::Rules::optional).addresses;
-  return "exec " + shell_quoted(platform::own_program().string()) + " client --addresses " +
-         shell_quoted(addresses.empty() ? "{addresses}" : addresses);
+Result<Launch, std::string> with_built_in_client(Launch launch, const ServersToRun& run) try {
+  const std::string addresses = api_of(run).addresses;
+  launch.client = "exec " + shell_quoted(platform::own_program().string()) + " client --addresses " +
+                  shell_quoted(addresses.empty() ? "{addresses}" : addresses);
+  const std::string commands = run.server + run.first_server;
+  const bool names_port = commands.find("{port") != std::string::npos || commands.find("{address") != std::string::npos;
+  if (!run.server.empty() && !names_port) launch.ports_of_client = ports_in(addresses);
+  return launch;
 } catch (const WrongMember& wrong) {
   return Unexpected(wrong.message);
 }
@@ -105,9 +122,8 @@ Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Sc
   if (run.start.first_id != 0) launch->start.first_id = run.start.first_id;
   launch->start.in_order = launch->start.in_order || run.start.in_order;
   launch->start.own_directory = launch->start.own_directory || run.start.own_directory;
-  const Result<std::string, std::string> client = run.api.empty() ? run.client : built_in_client(run.api);
-  if (!client) return Unexpected(client.error());
-  if (!client->empty()) launch->client = *client;
+  if (!run.api.empty()) return with_built_in_client(std::move(launch).value(), run);
+  if (!run.client.empty()) launch->client = run.client;
   if (launch->client.empty())
     return Unexpected(std::string("the servers need a client: pass --client COMMAND") +
                       (run.server.empty() ? ", or set \"client\" in the server file" : ""));
@@ -136,6 +152,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   const std::unique_ptr<Runtime> made = runtime_for(config, run, folder);
   Runtime& runtime = *made;
   if (!run.servers.api.empty()) hooks.environment.emplace_back(api::kApiVariable, run.servers.api);
+  hooks.shares_ids = !run.servers.api.empty();
   if (run.capture != nullptr) runtime.capture_into(*run.capture);
   const std::unique_ptr<Servers> servers = Servers::make(runtime, launch, folder.path(), config);
 
@@ -176,6 +193,8 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   if (!ran && !failure) result.unavailable = ran.error();  // the servers have not answered the first reads
   checks.finish(result);
   servers->finish(result);
+  if (!run.servers.api.empty() && api_of(run.servers).rules_for(api::Meaning::missing).empty())
+    result.coverage.left_out[run::kMissingKeys] = 1;
   for (const std::string& pattern : launch.fail_on) result.coverage.fail_on[pattern] = 1;
   for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
   if (run.runtime != RuntimeKind::sim && !launch.roles.empty()) {
@@ -254,9 +273,12 @@ Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& c
     run::Time next = 0;
     const auto has_ended = [&] {
       if (runtime->now() >= next) runtime->operation_ended(), next = runtime->now() + run::kSecond;
-      return ending.has_value();
+      return ending.has_value() || runtime->polls_closed_connections();
     };
+    const auto begin = std::chrono::steady_clock::now();
     failure = program ? runtime->run_until(has_ended) : program.error();
+    done.took = std::chrono::steady_clock::now() - begin;
+    if (!failure && !ending) failure = "the test would take too long, because the built-in client opens a connection for each request";
   }
   ClientRunResult result;
   servers->finish(result);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <string>
 #include <vector>
 
@@ -36,8 +37,9 @@ struct SystemRun {
 /// The result of run_client_once().
 struct CommandBesideServers {
   std::string output;
-  std::vector<Warning> remarks;  ///< warnings from the simulator, and about servers that exited
-  std::string logs;              ///< the directory of the servers' logs, if they were kept
+  std::vector<Warning> remarks;             ///< warnings from the simulator, and about servers that exited
+  std::string logs;                         ///< the directory of the servers' logs, if they were kept
+  std::chrono::duration<double> took = {};  ///< the real time for which the command ran
 };
 
 /// Starts the user's servers without faults, and runs the client command once with additional arguments. The logs are kept unless the

@@ -2,6 +2,7 @@
 #include "src/simulator/tracer/scheduler.hpp"
 
 #include <sys/ptrace.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
@@ -23,6 +24,13 @@ namespace {
 constexpr std::uint64_t kCallsOfTurnMax = 64;
 constexpr Nanos kCallTakes = kMicrosecond;
 constexpr std::size_t kStepsForEachNudge = 16;  // probes get longer and rarer, and cost a thread that only computes some percent
+
+bool reads_end_of_socket(const Call& call, Outcome outcome) {
+  constexpr long kReads[] = {SYS_read, SYS_readv, SYS_recvfrom, SYS_recvmsg};
+  if (outcome.kind != Outcome::Kind::answered || outcome.value != 0 || std::ranges::count(kReads, call.number()) == 0) return false;
+  const std::shared_ptr<Description> file = call.description(call.integer(0));
+  return file && file->type() == S_IFSOCK;
+}
 
 bool reads_counter(const Tracee& tracee) {
   processor::Registers unused = tracee.registers();
@@ -148,6 +156,7 @@ bool Scheduler::finish_call(Thread& thread) {
                  outcome_in_words(call.real_result_ ? answer(*call.real_result_) : outcome).c_str());
   if (thread.state != Thread::State::ready) return false;  // it has ended
   thread.process.program->refusals.after_call(call, outcome);
+  if (kernel_.options().read_end && reads_end_of_socket(call, outcome)) kernel_.options().read_end(thread.process.host.id);
   const Nanos rest_of_retry = thread.retries.after_call(call, outcome);
   if (outcome.kind == Outcome::Kind::waits && !kernel_.signals().interrupt(call)) {
     (void)thread.idleness.after_call(call.number(), outcome);

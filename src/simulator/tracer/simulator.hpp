@@ -108,6 +108,8 @@ struct Options {
   std::function<std::optional<Nanos>(const Arrival&)> lets_in = {};
   /// Called when a socket receives data from another host, with the same restrictions as `fate`.
   std::function<void(const Arrival&)> taken = {};
+  /// Called when a read from a socket returns 0, with the same restrictions as `fate`.
+  std::function<void(HostId)> read_end = {};
 };
 
 /// A command for /bin/sh. Its standard streams are pipes to the caller. When its first process exits, all its descendants are killed.

@@ -4,10 +4,11 @@
 #include <algorithm>
 #include <set>
 
+#include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/support/listed.hpp"
 #include "src/simulator/api/api.hpp"
-#include "src/simulator/api/pattern.hpp"
 #include "src/support/text/regex.hpp"
 
 namespace clio::gate {
@@ -24,12 +25,28 @@ std::string remark_on_rules(const std::string& api_text, const History& history,
       used[history.success(op) ? swapped : mismatch] =
           history.success(op) ? " means that a cas succeeded" : " means that a cas did not match";
   }
-  const auto quoted_rule = [](const std::string& rule) { return "'" + api::abbreviated(rule) + "'"; };
+  const auto quoted_rule = [](const std::string& rule) {
+    return rule.find('\'') == std::string::npos ? "'" + rule + "'" : shell_quoted(rule);
+  };
   std::vector<std::string> claims;
   for (const auto& [meaning, claim] : used) claims.push_back(listed(api.rules_for(meaning), "or", quoted_rule) + claim);
   if (claims.empty()) return "";
   return "The verdict assumes that the response " + joined(claims, ", and that ") + ". If that is wrong, pass " +
          (used.contains(missing) ? "--no-missing or " : "") + "--unknown PATTERN to clio try, or edit the rules in the gate.";
+}
+
+std::string remark_on_follower_reads(const std::string& api_text, const History& history,
+                                     const std::function<bool(const History&)>& is_satisfied) {
+  if (api::api_in(Members(parsed(api_text), "")).reads == api::Readers::primary) return "";
+  std::vector<OpId> operations = all_operations(history);
+  std::set<NodeId> writers{kNoNode};
+  for (const OpId op : operations) {
+    if (history.kind(op) != Kind::read && history.status(op) == Status::ok) writers.insert(history.node(op));
+  }
+  const auto is_follower_read = [&](OpId op) { return history.kind(op) == Kind::read && !writers.contains(history.node(op)); };
+  if (std::erase_if(operations, is_follower_read) == 0 || !is_satisfied(sub_history(history, operations).history)) return "";
+  return "The run passes the check without the reads at nodes that acknowledged no write. If your followers may lag, pass --reads primary "
+         "to clio try.";
 }
 
 std::string remark_on_wrapped_values(const History& history) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <span>
 #include <string>
 
@@ -11,6 +12,10 @@ namespace clio::gate {
 /// Returns a note that quotes the rules by which the built-in client interpreted the responses to `operations`, and explains how to
 /// override those rules. `api` is the client's request templates and response rules, as JSON.
 [[nodiscard]] std::string remark_on_rules(const std::string& api, const History& history, std::span<const OpId> operations);
+
+/// Returns a note that suggests reading only from the primary, if the history satisfies the model without its other reads.
+[[nodiscard]] std::string remark_on_follower_reads(const std::string& api, const History& history,
+                                                   const std::function<bool(const History&)>& is_satisfied);
 
 /// Detects a client that does not parse responses: every non-null read of a register returned the written number inside a string or a list,
 /// such as "5" or [5] instead of 5. Returns a note that says so, or an empty string if that is not the case.

@@ -315,11 +315,12 @@ class Investigation {
     failure_.near_rounds = rounds_near(rounds_, {});
   }
 
-  [[nodiscard]] bool violates(const History& history) const {
+  [[nodiscard]] Answer answer_for(const History& history) const {
     CheckOptions options = options_to_explain(kept_);
     options.explain = false;
-    return check(history, *about_, options).answer == Answer::violated;
+    return check(history, *about_, options).answer;
   }
+  [[nodiscard]] bool violates(const History& history) const { return answer_for(history) == Answer::violated; }
 
   /// The history with the lines of its kept file.
   [[nodiscard]] std::shared_ptr<const History> with_lines(const std::shared_ptr<const History>& history) const {
@@ -338,6 +339,9 @@ class Investigation {
       const std::string& api = case_.servers().api;
       const std::string doubt = api.empty() ? remark_on_wrapped_values(*run_.history) : remark_on_rules(api, *history_, core_);
       if (!doubt.empty()) failure_.remarks.push_back(doubt);
+      const auto is_satisfied = [this](const History& part) { return answer_for(part) == Answer::satisfied; };
+      const std::string advice = api.empty() ? "" : remark_on_follower_reads(api, *run_.history, is_satisfied);
+      if (!advice.empty()) failure_.remarks.push_back(advice);
     }
     std::vector<run::Time> moments;
     for (const OpId op : rounds_.empty() ? std::vector<OpId>() : verdict.counterexample->shown) moments.push_back(history_->call(op));

@@ -139,7 +139,7 @@ std::vector<std::string> calibration_advice(const GateResult& result) {
   std::set<std::string> told;
   for (const CaseResult& one : result.cases) {
     const auto given = one.description.find("calibration");
-    if (given != one.description.end() && !given->second.empty() && told.insert(one.subject).second)
+    if (given != one.description.end() && !given->second.empty() && !by_subject.contains(one.subject) && told.insert(one.subject).second)
       lines.push_back(one.subject + " uses the configured \"calibration\"; remove that field if you change timeouts or the client");
   }
   return lines;

@@ -122,9 +122,9 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   if (const std::size_t serving = names_where(coverage.nodes, serves).size(); coverage.nodes.size() > 1)
     lines.back() += "; " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") +
                     many(coverage.nodes.size(), "node") + (has_roles ? " that clients contact" : "") + " served requests";
-  if (const auto kinds = names_where(coverage.left_out, [](std::uint64_t runs) { return runs > 0; }); !kinds.empty())
-    lines.push_back("no " + listed(kinds, "or") +
-                    " operations; they are tested only if the client supports them and \"keeps\" has only linearizable or sequential");
+  if (coverage.left_out.contains("cas"))
+    lines.emplace_back(
+        "no cas operations; they are tested only if the client supports them and \"keeps\" has only linearizable or sequential");
   std::vector<std::string> at_end;
   if (const Coverage::Share& keys = coverage.written_keys; keys.answered > 0)
     at_end.push_back(with_commas(keys.answered) + " of " + many(keys.asked, "written key") + " had a final read");
@@ -212,6 +212,7 @@ std::vector<std::string> untried_families(const Coverage& coverage) {
 
 std::vector<std::string> untested_failures(const Coverage& coverage) {
   std::vector<std::string> all = untried_families(coverage);
+  if (coverage.left_out.contains(kMissingKeys)) all.insert(all.begin(), "lost keys (no rule recognises a missing key)");
   return all;
 }
 

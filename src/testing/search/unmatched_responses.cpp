@@ -24,8 +24,14 @@ bool rules_are_in_doubt(const Coverage& coverage) {
 std::string unmatched_text(const Coverage& coverage) {
   if (!coverage.changed_fields.empty()) {
     const auto& [field, response] = *coverage.changed_fields.begin();
-    if (field == "{value}") {
-      return "a read returned a value that no client wrote: " + shell_quoted(response) +
+    if (field == kLikeSuccess) {
+      return "the response " + shell_quoted(response) +
+             " resembles an acknowledgement or a value, but matches no rule. If it reports a result, pass it to clio try as --acknowledged "
+             "or --value, together with the present rules of that kind. If it guarantees nothing, pass it as --unknown. You can also add "
+             "it to the gate's rules";
+    }
+    if (field == kOtherValue) {
+      return "a read returned an empty value, or one that no client wrote: " + shell_quoted(response) +
              ". The store may have corrupted a value. If the response has another meaning, pass it as --missing or --unknown to clio try, "
              "or add it to the gate's rules";
     }

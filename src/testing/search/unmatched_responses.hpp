@@ -8,8 +8,8 @@
 // matched no rule.
 namespace clio::run {
 
-/// True if the rules seem to be out of date, in which case the runs must not count as passed. That is so if a response nearly matched a
-/// rule (for example, only a number differed), or if the responses to more than a quarter of the operations matched no rule.
+/// True if the rules seem to be out of date, in which case the runs must not count as passed. That is so if an unmatched response
+/// resembles a success, or if the responses to more than a quarter of the operations matched no rule.
 [[nodiscard]] bool rules_are_in_doubt(const Coverage& coverage);
 
 /// Quotes the most informative unmatched response, and explains how to extend the rules. Empty if there is none.

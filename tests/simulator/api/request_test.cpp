@@ -2,11 +2,15 @@
 
 #include <gtest/gtest.h>
 
+#include "src/simulator/api/exchange.hpp"
+
 namespace clio::api {
 namespace {
 
+const std::vector<std::string> kAddresses{"h:1", "[::1]:2"};
+
 std::string write_of(const Api& api, const std::string& key = "k0") {
-  return bytes_of(api, {Kind::write, key, 35}, "h:1").value_or("none");
+  return bytes_of(api, {Kind::write, key, 35}, {kAddresses}).value_or("none");
 }
 
 std::string error_of(const std::string& members) try {
@@ -36,6 +40,29 @@ TEST(RequestTemplates, EscapeAKeyForItsPlace) {
   EXPECT_EQ(write_of({.protocol = Protocol::lines, .write = "put {key} {value}"}, key), "none");
 }
 
+TEST(RequestTemplates, KeepEachInsertedTextOneArgumentOfACommand) {
+  const Api api{.protocol = Protocol::command, .write = R"(printf '<%s>' {key} 'a {key}' "\" {key}" {host} {port} {addresses} {value})"};
+  const std::string command = *bytes_of(api, {Kind::write, "x' \"$(y)*", 35}, {kAddresses, 1});
+  EXPECT_EQ(send_request(api, {Kind::write, "x' \"$(y)*", 35}, {kAddresses, 1}, std::chrono::seconds(60), {}).text,
+            R"(exit 0 <x' "$(y)*><a x' "$(y)*><" x' "$(y)*><[::1]><2><h:1,[::1]:2><731000035>)")
+      << command;
+}
+
+TEST(RequestTemplates, OfCommandsGetTheExitStatusAndAllOutput) {
+  const auto response_to = [](const std::string& command, std::chrono::milliseconds timeout = std::chrono::seconds(60)) {
+    return send_request({.protocol = Protocol::command, .read = command}, {Kind::read, "k0"}, {kAddresses}, timeout, {});
+  };
+  EXPECT_EQ(response_to("echo no {key} >&2; exit 3").text, "exit 3 no k0");
+  EXPECT_EQ(response_to("kill -9 $$").state, Response::State::incomplete);
+  EXPECT_EQ(response_to("echo OK; exec tail -f /dev/null", std::chrono::milliseconds(50)).state, Response::State::incomplete);
+  EXPECT_EQ(response_to("yes").state, Response::State::malformed);
+}
+
+TEST(RequestTemplates, HaveTheIdsOfTheRequestAndTheClient) {
+  const Api api{.protocol = Protocol::lines, .read = "get {key} c{client_id} {request_id}"};
+  EXPECT_EQ(bytes_of(api, {.key = "k0", .id = 700, .client = 3}, {kAddresses}), "get k0 c3 700\n");
+}
+
 TEST(RequestTemplates, LetAHeaderReplaceADefault) {
   const std::string request = write_of({.write = "PUT /{key} {value}", .headers = {"content-type: a/b"}});
   EXPECT_NE(request.find("content-type: a/b\r\n"), std::string::npos);
@@ -46,7 +73,7 @@ TEST(RequestTemplates, EndAllLinesAlike) {
   EXPECT_EQ(write_of({.protocol = Protocol::lines, .write = "put {key} {value}"}), "put k0 731000035\n");
   const Api memcached{.protocol = Protocol::lines, .write = "set {key} 0 0 {length}\\r\\n{value}", .read = "get {key}"};
   EXPECT_EQ(write_of(memcached), "set k0 0 0 9\r\n731000035\r\n");
-  EXPECT_EQ(bytes_of(memcached, {Kind::read, "k1"}, ""), "get k1\r\n");
+  EXPECT_EQ(bytes_of(memcached, {Kind::read, "k1"}, {kAddresses}), "get k1\r\n");
 }
 
 TEST(RequestTemplates, AreRejectedWithWhatWasExpected) {

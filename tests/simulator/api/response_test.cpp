@@ -91,6 +91,60 @@ TEST(UnmatchedResponses, ThatResembleAResultAreNeverSilent) {
   EXPECT_EQ(interpreted(Meaning::missing, "404 error at alpha", "404 error at beta").unmatched, "404 error at beta");
 }
 
+TEST(UnmatchedResponses, PreventAPassIfTheyResembleAnAcknowledgement) {
+  const std::string rule = R"(200 {"result":"persisted","role":"leader"})";
+  for (const char* text :
+       {R"(200 {"result":"persisted","role":"follower"})", R"(200 (Via: n1) {"result":"persisted","role":"leader"})", R"(200 {"ok":true})",
+        R"(200 {"note":"not the leader","ok":true})", R"(200 {"ok":true,"warning":"replication failed"})", "201 saved locally", "204"})
+    EXPECT_EQ(interpreted(Meaning::acknowledged, rule, text).resembled, Meaning::acknowledged) << text;
+  for (const char* text :
+       {"200 electing", "200 not saved", R"(200 {"applied":false,"ok":true})", "200 queued", "503 ok", "200 only accepted by the leader",
+        R"(200 {"ok":true,"state":"queued"})", R"(200 {"result":"moved","role":"leader"})", R"(200 {"result":"moved","role":"follower"})",
+        R"(200 {"updated":"today"})"})
+    EXPECT_EQ(interpreted(Meaning::acknowledged, rule, text).changed_field, "") << text;
+  EXPECT_EQ(interpreted(Meaning::acknowledged, R"(200 {"code":1})", R"(200 {"code":3,"ok":1})").changed_field, "");
+}
+
+TEST(UnmatchedResponses, PreventAPassIfTheyResembleAValue) {
+  const std::string rule = R"(200 {"value":"{value}","version":{number}})";
+  for (const char* text : {R"(200 {"value":"731000035","version":0})", R"(200 {"value":"","version":0})",
+                           R"(200 {"value":null,"version":2})", R"(200 {"value":"abc","version":2})", R"(200 {"cached":"731000035"})",
+                           R"(200 {"value":"731000035","warning":"leader unavailable"})"})
+    EXPECT_EQ(interpreted(Meaning::value, rule, text).resembled, Meaning::value) << text;
+  EXPECT_EQ(interpreted(Meaning::value, R"(200 {"value":{value}})", R"(200 {"value":-1})").changed_field, "");
+  const RuleSet resp({.protocol = Protocol::resp, .rules = {{Meaning::value, {"$9 {value}"}}}});
+  for (const char* text : {"$0", "$3 abc"})
+    EXPECT_EQ(resp.interpret({Kind::read, "k1"}, {State::framed, text}).resembled, Meaning::value) << text;
+}
+
+TEST(UnmatchedResponses, AreSuggestedAsPatternsThatMatchThem) {
+  const std::string text = "200 " + std::string(5000, '.');
+  const std::string suggested = interpreted(Meaning::acknowledged, "200 saved", text).unmatched;
+  EXPECT_LT(suggested.size(), text.size());
+  EXPECT_EQ(interpreted(Meaning::acknowledged, suggested, text).meaning, Meaning::acknowledged);
+}
+
+TEST(Patterns, ForAnIdMatchNoMessage) {
+  EXPECT_EQ(interpreted(Meaning::acknowledged, "200 {numeric}", "200 3fa85f64").meaning, Meaning::acknowledged);
+  for (const char* text : {"200 ERROR", "200 null"})
+    EXPECT_EQ(interpreted(Meaning::acknowledged, "200 {numeric}", text).meaning, std::nullopt);
+}
+
+TEST(Patterns, FindAValueBesideAWarningOfACommand) {
+  const RuleSet rules({.protocol = Protocol::command, .rules = {{Meaning::value, {"exit 0 {value}"}}, {Meaning::missing, {"exit 0"}}}});
+  EXPECT_EQ(rules.interpret({Kind::read, "k1"}, response_of_command(0, "731000035\n", "error: retrying\n")).value, 35);
+  EXPECT_EQ(rules.interpret({Kind::read, "k1"}, response_of_command(0, "", "error: no leader\n")).meaning, std::nullopt);
+}
+
+TEST(Patterns, HaveNoWildcardForAStatusCode) {
+  const Tokens tokens = tokens_of(R"({"code":2000000000,"outcome":40400001,"started":1700000000})");
+  std::vector<std::string> wildcards;
+  for (std::size_t i = 0; i < tokens.size(); ++i) {
+    if (tokens[i].has_digit()) wildcards.push_back(usual_wildcard(tokens, i));
+  }
+  EXPECT_EQ(wildcards, (std::vector<std::string>{"", "", "{number}"}));
+}
+
 TEST(UnmatchedResponses, ThatEndAfterAGreetingAreTruncated) {
   const RuleSet rules({.protocol = Protocol::lines, .rules = {{Meaning::value, {"hello {value} end"}}, {Meaning::missing, {"hello end"}}}});
   EXPECT_EQ(rules.interpret({Kind::read, "k1"}, parse_response(Protocol::lines, "hello\n", true)).unmatched, "");

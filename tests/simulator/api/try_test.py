@@ -94,7 +94,7 @@ class Probe(TryTest):
             with self.subTest(api):
                 rules = self.rules_of(api)
                 self.assertRegex(rules, r"acknowledged by .+ a read's response looks like .*\{value(64)?\}.* looks like")
-                self.assertNotIn(trap, rules)
+                self.assertNotIn(trap, rules.split("a rejection looks like")[0])
                 self.assertNotIn("not known", rules)
 
     def test_it_names_the_option_that_settles_a_question(self):
@@ -124,7 +124,8 @@ class Probe(TryTest):
     def test_mistakes_name_their_option(self):
         for options, message in ((["--nodes", "many"], "--nodes"), (["--keeps", "linearisble"], "linearizable"), (["--faults", "crsh"], "--faults"),
                                  (["--seeds", "0"], "--seeds is 0"), (["--header", "x"], "--header is"), (["--liveness", "5"], "5s"),
-                                 (["--value", "200"], "--value"), (["--first-server", "./kv {id+1}"], "--first-id 1")):
+                                 (["--value", "200"], "--value"), (["--api", "grpc"], "--api command"), (["--cas", "./ctl {key} {expected} {value}"], "own-server.md"),
+                                 (["--first-server", "./kv {id+1}"], "--first-id 1")):
             with self.subTest(options):
                 self.assertIn(message, self.try_api(2, "code", *options))
 
@@ -143,7 +144,7 @@ class Verdicts(TryTest):
         gate["subjects"][0]["api"]["value"] = ["200 found {value}"]
         gate["subjects"][0]["settings"] = {"ops": 100, "liveness": "2s"}
         (self.folder / "gate.json").write_text(json.dumps(gate))
-        self.assertIn("matched no rule, such as '200 value={value}'", self.run_command(3, CLIO, "gate", "gate.json"))
+        self.assertIn("'200 value={value}' resembles an acknowledgement or a value", self.run_command(3, CLIO, "gate", "gate.json"))
 
     def test_a_failure_without_faults_names_weaker_models_and_replays(self):
         said = self.try_api(1, "lagging")
@@ -173,6 +174,13 @@ class EveryApi(TryTest):
                     self.assertIn(options, self.try_api(2, api))
                 self.try_api(0, api, *shlex.split(options))
 
+    def test_the_gates_of_an_earlier_release_still_pass(self):
+        gates = sorted((HERE / "gates_0_7_0").glob("*.json"))
+        self.assertEqual(len(gates), 3)
+        for gate in gates:
+            with self.subTest(gate.stem):
+                self.run_command(0, CLIO, "gate", gate, "--jobs", "1", "--only", "store / faults")
+
     def test_a_failure_quotes_the_response_that_cannot_be_learnt(self):
         for api, quotation in UNLEARNABLE.items():
             with self.subTest(api):
@@ -201,6 +209,15 @@ class RealStores(TryTest):
 
     def test_the_replicas_of_redis_are_stale_without_faults(self):
         self.assertIn("no faults: linearizable is violated", self.run_example(1, "redis-server"))
+
+    def test_etcd_passes_through_etcdctl(self):
+        self.run_example(0, "etcdctl")
+
+    def test_the_serializable_reads_of_etcdctl_are_stale(self):
+        self.assertIn("linearizable is violated", self.run_example(1, "etcdctl", "get {key}'", "get {key} --consistency s' --shrink 1"))
+
+    def test_the_primary_of_redis_is_linearizable_without_faults(self):
+        self.run_example(0, "redis-server", "--api resp", "--api resp --reads primary --faults none --seeds 1")
 
     def test_memcached_passes_without_crashes(self):
         self.run_example(0, "memcached")

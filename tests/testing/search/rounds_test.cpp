@@ -293,7 +293,8 @@ TEST(Signs, EndALeadOnlyByWhatTheLeaderSaysOfItself) {
 
 TEST(Signs, TellTheWordsOfALeaderFromThoseOfItsFollowers) {
   for (const char* line : {"raft2023/11/14 INFO: 8e9e05c5 became leader at term 2", "[INFO]  raft: entering leader state: leader=x",
-                           "LEADING - LEADER ELECTION TOOK - 12 MS", "Failover election won: I'm the new master."})
+                           "LEADING - LEADER ELECTION TOOK - 12 MS", "Failover election won: I'm the new master.",
+                           "INFO Raft leader elected term=3", "node 2 was elected as the leader"})
     EXPECT_TRUE(claims_lead(line)) << line;
   for (const char* line :
        {"raft.node: 91bc3c39 elected leader 8e9e05c5 at term 2", "FOLLOWING - LEADER ELECTION TOOK - 12 MS", "became follower",

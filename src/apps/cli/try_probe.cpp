@@ -1,0 +1,87 @@
+// Tested by tests/simulator/api/try_test.py.
+#include "src/apps/cli/try_probe.hpp"
+
+#include "adapters/text/shell_word.hpp"
+#include "src/apps/cli/asked_run.hpp"
+#include "src/simulator/runtime/stop_on_signal.hpp"
+#include "src/simulator/servers/system_run.hpp"
+#include "src/support/text/usage_error.hpp"
+#include "src/support/text/words.hpp"
+#include "src/testing/subjects/worlds.hpp"
+
+namespace clio {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Returns the test without its faults. Throws UsageError or WrongMember, which name the option that is wrong.
+TestDescription validated_test(const TriedGate& gate, const api::Api& api) {
+  expect_valid(api, api::Rules::optional, [](const std::string& field) { return field == "headers" ? "--header" : "--" + field; });
+  ServersToRun servers = gate.servers;
+  servers.api = json_of(api).dump();
+  if (const auto objection = objection_to(servers, spelling_of_options())) throw UsageError(*objection);
+  TestDescription test = description_of(servers, gate.runtime == "tcp" ? RuntimeKind::tcp : RuntimeKind::sim);
+  if (!gate.nodes.empty()) set_option(test, *setting_named("nodes"), gate.nodes);
+  if (!gate.liveness.empty()) set_option(test, *setting_named("liveness"), gate.liveness);
+  TestDescription with_faults = test;
+  set_option(with_faults, *setting_named("faults"), gate.faults);
+  if (const auto objection = run::Worlds(with_faults).objection(spelling_of_options())) throw UsageError(*objection);
+  if (const auto mistake = mistake_in(servers, test.scenario)) throw UsageError(*mistake);
+  return test;
+}
+
+std::string probe_arguments(const TestDescription& test, const api::Hints& hints) {
+  std::string arguments = "--probe " + std::to_string(test.scenario.liveness / run::kMillisecond);
+  if (hints.no_missing) arguments += " --no-missing";
+  for (const std::string& field : hints.varying_fields) arguments += " --varies=" + shell_quoted(field);
+  return arguments;
+}
+
+/// Some servers wait for CRLF, and others take CR for a part of the key.
+std::vector<api::Api> with_each_line_ending(const api::Api& api) {
+  if (api.protocol != api::Protocol::lines || (api.write + api.read).find("\\n") != std::string::npos) return {api};
+  api::Api with_crlf = api;
+  for (std::string* text : {&with_crlf.write, &with_crlf.read, &with_crlf.cas}) *text += text->empty() ? "" : "\\r\\n";
+  return {api, with_crlf};
+}
+
+/// A run should take at most about 15 seconds. The steps are coarse, so that a store usually gets the same gate each time.
+std::optional<std::size_t> affordable_operations(std::chrono::duration<double> time_of_request) {
+  if (time_of_request < 12ms) return std::nullopt;
+  return time_of_request < 40ms ? 300 : 100;
+}
+
+}  // namespace
+
+std::optional<Probed> probe_store(const TriedGate& gate, const api::Api& api, const api::Hints& hints) try {
+  const StopOnSignal stop;
+  const TestDescription test = validated_test(gate, api);
+  std::string question;
+  for (const api::Api& candidate : with_each_line_ending(api)) {
+    SystemRun run{.servers = test.servers(), .runtime = test.runtime};
+    run.servers.api = json_of(candidate).dump();
+    const Result<CommandBesideServers, std::string> ended = run_client_once(test.scenario, run, probe_arguments(test, hints));
+    if (StopOnSignal::asked()) return std::nullopt;
+    const CommandBesideServers probe = usable(ended);
+    if (probe.output.empty()) throw UsageError("could not probe the store's responses; check --addresses");
+    const nlohmann::ordered_json outcome = parsed(probe.output);
+    if (outcome.contains("api")) {
+      Probed probed{.api = api::api_in(Members(outcome["api"], "api")), .operations = {}};
+      // In real time, the probe mostly sleeps.
+      if (test.simulated()) probed.operations = affordable_operations(probe.took / outcome["requests"].get<double>());
+      return probed;
+    }
+    if (!question.empty() && outcome["has_read_back"] == false) break;
+    question = outcome["question"];
+    for (const Warning& remark : probe.remarks) question += "\n" + remark.text;
+    if (outcome["has_read_back"] == true) break;
+    question += "\nthe servers' logs are in " + probe.logs;
+  }
+  throw UsageError(printable_text(question));
+} catch (const WrongMember& wrong) {
+  throw UsageError(wrong.message);
+} catch (const nlohmann::json::type_error&) {
+  throw UsageError("an option is not valid UTF-8");
+}
+
+}  // namespace clio
