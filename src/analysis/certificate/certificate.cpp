@@ -186,7 +186,7 @@ Text violated(const History& history, const Verdict& verdict, const Facts& facts
     Text proof = contradiction(refinement, budget);
     return proof ? Text(head(history, verdict) + *proof) : proof;
   }
-  if (history.header().version_order) return because("the violation depends on updates with an unknown outcome and on the version order, which a certificate cannot express for this model");
+  if (history.header().version_order) return because("the violation depends on the version order and on updates without a version, such as those with an unknown outcome, which a certificate cannot express for this model");
   return because("internal error: the checker reported a violation, but the model's definition allows this history");
 }
 

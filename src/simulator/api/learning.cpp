@@ -313,7 +313,8 @@ class Learner {
     const Interpretation found = rules.interpret((*sample)->request, (*sample)->response);
     if (found.resembled != Meaning::acknowledged && found.resembled != Meaning::value) return;
     const Meaning meaning = *found.resembled;
-    const bool is_dropped = shape.kind == Kind::write && std::ranges::min(shape.seen, {}, &Observation::effect)->effect == Effect::none;
+    const Effect worst = std::ranges::min(shape.seen, {}, &Observation::effect)->effect;
+    const bool is_dropped = shape.kind == Kind::write && worst == Effect::none;
     if (!given_.rules_for(meaning).empty() && !is_dropped) return;
     const std::string if_rejection = "\nIf it guarantees nothing, pass " + option(Meaning::unknown, shape);
     if (meaning == Meaning::value) {
@@ -321,9 +322,9 @@ class Learner {
                      "\nThe store may have corrupted a value. If the response means that the key is missing, pass " +
                      options_with(Meaning::missing, shape) + if_rejection};
     }
-    throw Question{std::string("this response resembles an acknowledgement, but the write ") +
-                   (is_dropped ? "did not take effect:" : "took effect only later:") + quotation({shape}) + "\nIf it means success, pass " +
-                   options_with(meaning, shape) + if_rejection};
+    constexpr std::array kDoubts{"the write did not take effect", "the write took effect only later", "it also mentions a problem"};
+    throw Question{std::string("this response resembles an acknowledgement, but ") + kDoubts.at(static_cast<std::size_t>(worst)) + ":" +
+                   quotation({shape}) + "\nIf it means success, pass " + options_with(meaning, shape) + if_rejection};
   }
 
   /// Returns the options for the present rules with this meaning, and for the shape.
