@@ -64,7 +64,7 @@ TEST(ServerFaults, AreRefusedWhereTheSimulatorCannotCountThem) {
 
 TEST(ServerFaults, TakeTimesWithUnits) {
   EXPECT_EQ(server_faults("crash,crash_every=1.5s,crash_for=200ms,down_max=2"),
-            server_faults("crash_every=1500000,crash_for=200000,down_max=2,aimed=0.6"));
+            server_faults("crash_every=1500000,crash_for=200000,down_max=2,aimed=0.6,early_crash=1"));
 }
 
 TEST(ServerFaults, AreRefusedWithWhatToType) {
