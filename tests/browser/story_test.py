@@ -123,6 +123,8 @@ class StoryTest(ReportTest):
 
     def test_a_message_stands_in_the_column_of_its_sender_and_is_not_cut_before_the_value(self):
         self.open_run("five", message(5_000_000, 4, 0, body="x " * 500 + "put k0 2"), nodes=[f"n{i}" for i in range(5)])
+        self.assertNotIn("has 2", self.text("body"))
+        self.browser.click("input[name=carriers]")
         self.assertRegex(self.text(".is-followed .story-text"), r"^n4 → n0 \(arrives 5.0005 s\) has 2 .* put k0 2$")
         self.assertEqual(self.value("document.querySelector('.is-followed .story-text').offsetLeft"),
                          self.value("[...document.querySelectorAll('.is-followed .story-cell')].at(-1).offsetLeft"))
@@ -144,6 +146,15 @@ class StoryTest(ReportTest):
         self.browser.click(".story-links button")
         self.assertRegex(self.text("[aria-current] .story-known"),
                          "(?s)n0 acknowledged.*write 2 to k0.*The next messages between n0 and n1.*you are in sync")
+
+    def test_the_summary_shows_an_overtaken_message_and_what_its_receiver_logged(self):
+        usual = [event for i in range(8) for event in message(4_200_000 + 1000 * i * i, 0, 1, body=f"newer {'x' * i}")]
+        self.open_run("late", [*message(4_100_000, 0, 1, took=900_000, body=HOSTILE[0]), *usual, logged(5_000_100, 1, "back to term 1")])
+        self.assertRegex(self.text(".story-struck"), r"(?s)n0 → n1 \(late, sent at 4.1.*<script>.*logged next: .*back to term 1")
+        self.assertNotIn("passes", self.text(".story-struck"))
+        self.browser.click(".story-struck button")
+        self.assertIn("<script>", self.text("[aria-current]"))
+        self.assertIsNone(self.value("window.broken"))
 
     def test_a_run_that_did_not_recover_leads_with_that(self):
         found = {"at": 10_000_000, "event": "found", "text": "the servers did not recover: n1 is silent", "kind": "not-available"}

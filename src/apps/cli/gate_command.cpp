@@ -174,6 +174,7 @@ class GateCommand final : public Command {
       auto result = run(options);
       rerun_ = session.rerun(own_command());
       rerun_.base = base_;
+      rerun_.has_only = only_.has_value();
       return result;
     } catch (const gate::UnwritableEvidence& unwritable) {
       throw UsageError(unwritable.what());

@@ -266,6 +266,7 @@ class RecipeCommand final : public Command {
     UserCommand command = parsed_command(*run_);
     if (only_ == side.name) command.remove("--only");
     rerun_ = session.rerun(command_for_other_seeds(command));
+    rerun_.has_only = only_.has_value();
     rerun_.is_editable = name_.find('/') != std::string::npos || name_ == ".";
     return result;
   } catch (const gate::UnwritableEvidence& unwritable) {

@@ -230,6 +230,7 @@ class ClientRecording {
     run::RunRecord record{.invoked = made.invoked, .schedule = made.faults, .choices = made.choices, .coverage = coverage};
     record.rounds = made.rounds;
     record.held = made.held;
+    record.message_faults = made.message_faults;
     for (const run::HeldThread& held : made.held)
       record.schedule.insert(std::ranges::upper_bound(record.schedule, held.fault.at, {}, &run::Fault::at), held.fault);
     record.observed = made.observed;

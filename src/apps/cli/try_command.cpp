@@ -184,6 +184,7 @@ class TryCommand final : public Command {
     with_faults.cases = {config.cases.back()};
     Stage last = run_stage(with_faults, text, console);
     last.rerun.command += " --only " + shell_quoted(config.cases.back().name());
+    last.rerun.has_only = true;
     return report(last, console);
   }
 

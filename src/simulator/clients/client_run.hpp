@@ -115,6 +115,7 @@ struct ClientRunResult {
   std::vector<std::string> events;   ///< what happened to servers that were started for the run, faults included
   std::vector<run::Fault> faults;  ///< those that the servers met, with the times at which they really began and ended
   std::vector<run::RoundAccount> rounds;
+  std::vector<run::Fault> message_faults;  ///< see run::Network::message_faults()
   std::vector<run::HeldThread> held;  ///< in the order in which they were held. Their faults are not in `faults`
   run::Observed observed;
   run::Time ended = 0;

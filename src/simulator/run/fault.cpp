@@ -24,8 +24,17 @@ std::string node_set_text(NodeSet set, const Roles& roles) {
   return "{" + joined(names, ",") + "}";
 }
 
+std::string message_fault_label(const Fault& fault, const Roles& roles, const std::string& amount) {
+  const auto name = [&](Node node) { return node == kNobody ? "the clients" : node_name(node, roles); };
+  const std::string noun = fault.repeats_old_datagrams() ? "old datagram" : "message";
+  const std::string which = (fault.skip == 0 ? noun + "s" : noun + " " + std::to_string(fault.skip)) + " from " + name(fault.node()) +
+                            " to " + name(fault.receiver());
+  return fault.kind == Fault::Kind::reordering ? "reordering (delay by " + amount + ") of " + which : name_of(fault) + " of " + which;
+}
+
 /// `amount` is the delay of a hold, or how far a clock moves.
 std::string fault_label(const Fault& fault, const Roles& roles, const std::string& amount) {
+  if (fault.is_message_fault()) return message_fault_label(fault, roles, amount);
   std::string text = name_of(fault);
   const std::string node = node_name(fault.node(), roles);
   if (fault.kind == Fault::Kind::partition) {
@@ -103,6 +112,10 @@ std::string fault_in_words(const Fault& fault, const Roles& roles) {
   const std::string label = fault_label(fault, roles, milliseconds_text(std::abs(fault.amount)));
   if (fault.is_instant()) return label + " at " + milliseconds_text(fault.at);
   return label + " from " + milliseconds_text(fault.at) + " to " + milliseconds_text(fault.until) + lost_messages_text(fault, roles);
+}
+
+std::string as_power_failure(const std::string& text_of_crash) {
+  return "power failure" + text_of_crash.substr(name_of(Fault::Kind::crash).size());
 }
 
 std::string lost_messages_text(const Fault& fault, const Roles& roles) {

@@ -33,8 +33,8 @@ struct Fault {
     hold,         ///< the node's packets to the nodes in `side` are delayed by `amount`; 0 delays them until the fault ends
     reset,        ///< the node's connections are reset at `at`; if `side` is set, only its connections to those nodes
     clock,        ///< the node's wall clock is ahead by `amount`, which may be negative
-    loss,         ///< the fraction `ratio` of the messages between nodes is lost
-    duplication,  ///< the fraction `ratio` of the messages between nodes arrives twice
+    loss,         ///< the fraction `ratio` of the messages between nodes is lost; see also is_message_fault()
+    duplication,  ///< the fraction `ratio` of the messages between nodes arrives twice; see also is_message_fault()
     corrupt,      ///< a file of the node is damaged, and the node is restarted
     io_error,     ///< some of the node's writes and syncs fail
     full,         ///< the node's files cannot grow
@@ -47,7 +47,8 @@ struct Fault {
     upgrade,      ///< a restart with the next version
     rollback,     ///< a restart with the previous version
     finalize,     ///< runs the user's command that makes an upgrade final
-    threads       ///< a thread of the node that reaches a site (a code location) is paused there until the fault ends
+    threads,      ///< a thread of the node that reaches a site (a code location) is paused there until the fault ends
+    reordering    ///< see is_message_fault()
   };
   /// A sorted list of (sender, receiver) pairs.
   using Links = std::vector<std::pair<Node, Node>>;
@@ -85,6 +86,14 @@ struct Fault {
   [[nodiscard]] bool takes_node_down() const {
     return kind == Kind::crash || kind == Kind::replace || kind == Kind::restart || moves_version();
   }
+  /// True if the fault hits the messages that node() sends to receiver() while it lasts. kNobody stands for the clients. A message is lost,
+  /// arrives `amount` later (reordering), or has a copy that takes `amount`. If `skip` is n > 0, only the n-th message is hit.
+  [[nodiscard]] bool is_message_fault() const {
+    return (kind == Kind::loss || kind == Kind::duplication || kind == Kind::reordering) && ratio == 0;
+  }
+  /// True for a message fault that instead lets copies of old datagrams reach a restarted receiver. `skip` then counts these datagrams.
+  [[nodiscard]] bool repeats_old_datagrams() const { return is_message_fault() && kind == Kind::duplication && amount == 0; }
+  [[nodiscard]] Node receiver() const { return side.empty() ? kNobody : side.at(0); }
   [[nodiscard]] bool holds_thread() const { return kind == Kind::threads; }
   [[nodiscard]] bool is_of_disk() const;
   /// Returns the maximum time for which a crash with `in_sync` waits for the node to begin a sync.
@@ -125,6 +134,8 @@ struct HeldThread {
 [[nodiscard]] std::string text_of(const Fault& fault, const Roles& roles = {});
 /// Describes a fault for a history's annotations, without its times: "crash of n0".
 [[nodiscard]] std::string label_of(const Fault& fault, const Roles& roles = {});
+/// Turns a description of a crash, such as "crash of n0", into "power failure of n0".
+[[nodiscard]] std::string as_power_failure(const std::string& text_of_crash);
 /// Returns ", losing any messages in flight to {n1,n2}" for a crash with Fault::lost_to, and otherwise "".
 [[nodiscard]] std::string lost_messages_text(const Fault& fault, const Roles& roles = {});
 /// Describes a fault for users: "crash of n0 from 191 ms to 422 ms".

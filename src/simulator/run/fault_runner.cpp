@@ -63,7 +63,7 @@ void FaultRunner::carry_out(std::size_t number, bool begins) {
   const Fault& fault = schedule_[number];
   active_[number] = begins;
   begun_[number] = true;
-  begun_count_ += begins ? 1 : 0;
+  begun_count_ += begins && !fault.is_message_fault() ? 1 : 0;
   nodes_.announce(fault, begins);
   if (is_of_links(fault)) return begins ? network_.begin(fault) : network_.end(fault);
   if (fault.kind == Fault::Kind::command || fault.is_change_by_command()) return nodes_.run_command(fault, begins);
@@ -102,6 +102,7 @@ void FaultRunner::hit(Node node, std::size_t number, bool begins) {
     case Fault::Kind::hold:
     case Fault::Kind::round:
     case Fault::Kind::loss:
+    case Fault::Kind::reordering:
     case Fault::Kind::duplication: return;
   }
 }

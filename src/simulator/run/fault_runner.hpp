@@ -39,7 +39,7 @@ class FaultRunner {
     virtual bool allows(const Fault& /*fault*/) { return true; }
     /// Called before a fault begins or ends.
     virtual void announce(const Fault& fault, bool begins) = 0;
-    /// Crashes the node; Kind::replace also erases its disk. `number` is the fault's index in as_run().
+    /// Crashes the node; Kind::replace also erases its disk. `number` is the fault's index in as_run(), not counting message faults.
     virtual void crash(Node node, const Fault& fault, std::size_t number) = 0;
     virtual void restart(Node node) = 0;
     virtual void set_paused(Node node, bool paused) = 0;

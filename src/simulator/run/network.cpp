@@ -97,14 +97,59 @@ Network::Fate Network::fate(Endpoint from, Endpoint to, Time now) {
     if (fault->kind == Fault::Kind::hold && fault->amount > 0 && node(from) && node(to) && index(fault->node()) == from && fault->side.contains(node_at(to))) fate.delay += fault->amount, count_hit(*fault);
     if (fault->kind == Fault::Kind::clog && (index(fault->node()) == from || index(fault->node()) == to)) fate.delay += draw.between(0, fault->amount), count_hit(*fault);
   }
-  if (chance < faults_.loss) {
-    fate.loss = Loss::chance, ++lost_;
-  } else if (node(from) && node(to)) {
-    const double rest = chance - faults_.loss;
-    if (rest < faults_.duplication) fate.second_delay = fate.delay + 1 + draw.waiting(faults_.delay_mean * 4), ++duplicated_;
-    else if (rest < faults_.duplication + faults_.reordering) fate.delay += draw.between(0, faults_.reordering_max), ++reordered_;
-  }
+  const MessageFaultLog::Link ends{node(from) ? node_at(from) : kNobody, node(to) ? node_at(to) : kNobody};
+  log_.sent(ends, now);
+  apply_chance(fate, chance, draw, ends);
+  apply_message_faults(fate, ends);
   return fate;
+}
+
+void Network::apply_chance(Fate& fate, double chance, Random& draw, MessageFaultLog::Link link) {
+  const double rest = chance - faults_.loss;
+  if (chance < faults_.loss) {
+    fate.loss = Loss::chance;
+    ++lost_;
+    log_.add(Fault::Kind::loss, link, 0);
+  } else if (link.first == kNobody || link.second == kNobody) {
+    return;
+  } else if (rest < faults_.duplication) {
+    fate.second_delay = fate.delay + 1 + draw.waiting(faults_.delay_mean * 4);
+    ++duplicated_;
+    log_.add(Fault::Kind::duplication, link, fate.second_delay);
+  } else if (rest < faults_.duplication + faults_.reordering) {
+    const Time extra = draw.between(0, faults_.reordering_max);
+    fate.delay += extra;
+    ++reordered_;
+    if (extra > 0) log_.add(Fault::Kind::reordering, link, extra);
+  }
+}
+
+void Network::apply_message_faults(Fate& fate, MessageFaultLog::Link link) {
+  for (const Fault* fault : active_) {
+    if (!fault->is_message_fault() || fault->repeats_old_datagrams() || link != std::pair(fault->node(), fault->receiver())) continue;
+    const std::uint32_t nth = ++seen_[fault];
+    if ((fault->skip != 0 && fault->skip != nth) || fate.loss != Loss::none) continue;
+    if (fault->kind == Fault::Kind::loss) fate.loss = Loss::chance;
+    if (fault->kind == Fault::Kind::duplication) fate.second_delay = fault->amount;
+    if (fault->kind == Fault::Kind::reordering) fate.delay += fault->amount;
+    count_hit(*fault);
+    log_.add(fault->kind, link, fault->amount);
+  }
+}
+
+bool Network::repeats_old_datagram(Node from, Node to, std::uint32_t nth, Time now) {
+  if (faults_.old_duplicates != 0) {
+    if (nth == 1) log_.add_old_datagram({from, to}, now, 0);  // one fault for each would be too many
+    return true;
+  }
+  const auto repeats_it = [&](const Fault* fault) {
+    return fault->repeats_old_datagrams() && fault->node() == from && fault->receiver() == to && (fault->skip == 0 || fault->skip == nth);
+  };
+  const auto found = std::find_if(active_.begin(), active_.end(), repeats_it);
+  if (found == active_.end()) return false;
+  count_hit(**found);
+  log_.add_old_datagram({from, to}, now, nth);
+  return true;
 }
 
 }  // namespace clio::run

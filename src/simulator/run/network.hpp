@@ -7,6 +7,7 @@
 
 #include "src/simulator/run/fault_runner.hpp"
 #include "src/simulator/run/faults.hpp"
+#include "src/simulator/run/message_fault_log.hpp"
 
 namespace clio::run {
 
@@ -42,6 +43,9 @@ class Network final : public FaultRunner::Links {
   };
   [[nodiscard]] Fate fate(Endpoint from, Endpoint to, Time now);
 
+  /// Whether a copy of the `nth` old datagram of this link, counted from 1, reaches the restarted receiver now.
+  [[nodiscard]] bool repeats_old_datagram(Node from, Node to, std::uint32_t nth, Time now);
+
   /// Nothing if a round or a hold keeps the packet waiting. Else the pause between packets that have waited.
   [[nodiscard]] std::optional<Time> lets_in(const Arrival& arrival, Time now);
 
@@ -61,8 +65,12 @@ class Network final : public FaultRunner::Links {
   void heal() override { healed_ = true, active_.clear(); }
   /// Adds what has happened to single messages by chance.
   void add_effects(FaultEffects& effects) const;
+  /// Returns a message fault for each message that chance or a message fault has hit.
+  [[nodiscard]] std::vector<Fault> message_faults() const { return log_.faults(); }
 
  private:
+  void apply_chance(Fate& fate, double chance, Random& draw, MessageFaultLog::Link link);
+  void apply_message_faults(Fate& fate, MessageFaultLog::Link link);
   [[nodiscard]] bool node(Endpoint endpoint) const { return endpoint < nodes_; }
   /// Where an endpoint is: at itself, or at the replica that a session sits beside.
   [[nodiscard]] Node place(Endpoint endpoint) const { return node_at(node(endpoint) ? endpoint : (endpoint - nodes_) % homes_); }
@@ -76,6 +84,8 @@ class Network final : public FaultRunner::Links {
   bool healed_ = false, dormant_ = false;
   std::uint64_t lost_ = 0, duplicated_ = 0, reordered_ = 0, split_ = 0;
   std::vector<const Fault*> active_;     // partitions and clogs, borrowed
+  std::map<const Fault*, std::uint32_t> seen_;  // the messages on the link of each message fault, since it began
+  MessageFaultLog log_;
   std::vector<std::uint32_t> sent_;      // by link
 };
 

@@ -24,6 +24,7 @@ void RunRecord::take_course_from(RunRecord told) {
   remarks = std::move(told.remarks);
   rounds = std::move(told.rounds);
   held = std::move(told.held);
+  message_faults = std::move(told.message_faults);
   observed = told.observed;
   contacts = std::move(told.contacts);
   log_patterns = std::move(told.log_patterns);

@@ -49,7 +49,8 @@ struct RunRecord {
   std::vector<Finding> findings = {};  ///< the failures that the subject itself detected, the most informative first
   std::vector<Warning> remarks = {};
   std::vector<RoundAccount> rounds = {};
-  std::vector<HeldThread> held = {};  ///< the paused threads, in the order in which they were paused
+  std::vector<HeldThread> held = {};       ///< the paused threads, in the order in which they were paused
+  std::vector<Fault> message_faults = {};  ///< see Network::message_faults()
   Observed observed = {};
   std::vector<Contacts> contacts = {};  ///< the nodes involved in each operation, by id; only for traced runs of simulated servers
   /// Hashes for comparing the logs of runs. There is one for each kind of line that the servers logged (pattern_hash()). Further hashes

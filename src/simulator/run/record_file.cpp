@@ -66,11 +66,16 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, invoked, schedule, choices, healed
                                    log_patterns, held, contacts)
 
 void write_record(const std::filesystem::path& file, const RunRecord& record) {
-  std::ofstream(file) << nlohmann::json(record).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  nlohmann::json json = record;
+  json["message_faults"] = record.message_faults;
+  std::ofstream(file) << json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
 std::optional<RunRecord> read_record(const std::filesystem::path& file) try {
-  return nlohmann::json::parse(std::ifstream(file)).get<RunRecord>();
+  const nlohmann::json json = nlohmann::json::parse(std::ifstream(file));
+  auto record = json.get<RunRecord>();
+  record.message_faults = json.value("message_faults", record.message_faults);  // 0.7.0 did not write them
+  return record;
 } catch (const std::exception&) {
   return std::nullopt;
 }

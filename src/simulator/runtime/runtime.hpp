@@ -91,6 +91,8 @@ class Runtime {
     /// Simulator only. Decides whether a packet that has arrived may be delivered. Return nullopt to queue it until ask_again(). Otherwise
     /// return the pause to leave between packets while the queue drains. Times are on the runtime's clock. May be empty.
     std::function<std::optional<run::Time>(run::Arrival)> lets_in;
+    /// Simulator only. Decides whether a restarted node gets a copy of the `nth` old datagram from a peer. If empty, it gets none.
+    std::function<bool(run::Node from, run::Node to, std::uint32_t nth)> repeats_old;
     /// Simulator only. Called when a node has received data from another node. May be empty.
     std::function<void(run::Arrival)> taken;
     /// Simulator only. Called when a node begins a disk sync, and returns the sync's duration. May be empty.

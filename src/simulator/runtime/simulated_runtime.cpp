@@ -100,6 +100,9 @@ class SimulatedRuntime final : public Runtime {
       flood_.count(
           now(), [&] { return name_of(packet.from) + " sends to itself"; }, packet.bytes);
     };
+    options.repeats_old = [this](HostId from, HostId to, std::uint32_t nth) {
+      return links_.repeats_old && links_.repeats_old(run::node_at(from), run::node_at(to), nth);
+    };
     options.read_end = [this](HostId host) { count_read_of_end(host); };
     options.tracks_syncs = hits_disks(config);
     options.interrupted = [] { return StopOnSignal::asked().load(); };
@@ -434,12 +437,17 @@ class SimulatedRuntime final : public Runtime {
                            .message = fate.number,
                            .text = "the sender lost power"});
     }
-    links_.trace({.at = now(),
-                  .what = run::TraceEvent::What::delivered,
-                  .node = run::node_at(packet.to),
-                  .peer = run::node_at(packet.from),
-                  .message = fate.number,
-                  .text = pieces_.contains({packet.from, packet.to, fate.number}) ? text_of_piece(packet) : packet_text(packet)});
+    run::TraceEvent event{.at = now(),
+                          .what = run::TraceEvent::What::delivered,
+                          .node = run::node_at(packet.to),
+                          .peer = run::node_at(packet.from),
+                          .message = fate.number,
+                          .text = pieces_.contains({packet.from, packet.to, fate.number}) ? text_of_piece(packet) : packet_text(packet)};
+    if (fate.is_copy) {  // the original may be older than the trace
+      event.bytes = packet.bytes;
+      event.label = "datagram of " + size_of_traffic(packet.bytes.size());
+    }
+    links_.trace(std::move(event));
   }
 
   static std::string text_of_piece(const Packet& packet) { return std::to_string(packet.bytes.size()) + " bytes"; }

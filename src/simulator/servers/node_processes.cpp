@@ -263,8 +263,7 @@ void NodeProcesses::restart(run::Node which) {
   Node& node = nodes_.at(index(which));
   strike(node);
   --node.down;
-  if (config_.faults.old_duplicates != 0 && runtime_.machines() != nullptr)
-    runtime_.machines()->repeat_old_datagrams(static_cast<tracer::HostId>(index(which)));
+  if (runtime_.machines() != nullptr) runtime_.machines()->repeat_old_datagrams(static_cast<tracer::HostId>(index(which)));
   run_node(node);
 }
 

@@ -246,6 +246,9 @@ Runtime::Links links_of(run::Network& network, const run::Scenario& config, cons
   Runtime::Links links;
   links.fate = [&network, now](run::Endpoint from, run::Endpoint to) { return network.fate(from, to, now()); };
   links.split = std::bind_front(&run::Network::split_at, &network);
+  links.repeats_old = [&network, now](run::Node from, run::Node to, std::uint32_t nth) {
+    return network.repeats_old_datagram(from, to, nth, now());
+  };
   const std::size_t nodes = config.nodes;
   auto fate = links.fate;
   if (nodes > 1) {

@@ -211,6 +211,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       if (fault.in_sync && fault.until < met.planned->until) fault.amount = met.planned->longest_wait();
     }
     result.coverage.faults = fault_effects();
+    result.message_faults = network_.message_faults();
     result.coverage.simulated_runs = runtime_.kind() == RuntimeKind::sim ? 1 : 0;
     change_commands_.add_to(result.coverage);
     rounds_.finish(result);

@@ -52,6 +52,7 @@ struct Fate {
   std::uint64_t number = 0;  ///< the caller's id for the packet, passed back to Options::arrived
   /// If true, this datagram may be duplicated after its receiver restarts; see Machines::repeat_old_datagrams().
   bool may_come_again = false;
+  bool is_copy = false;  ///< set for Options::arrived if the same datagram has arrived before
 };
 
 /// A packet that has reached another host.
@@ -108,6 +109,9 @@ struct Options {
   std::function<std::optional<Nanos>(const Arrival&)> lets_in = {};
   /// Called when a socket receives data from another host, with the same restrictions as `fate`.
   std::function<void(const Arrival&)> taken = {};
+  /// Selects the copies that Machines::repeat_old_datagrams() delivers, with the same restrictions as `fate`. `nth` counts a link's old
+  /// datagrams from 1. If it is not set, all are delivered.
+  std::function<bool(HostId from, HostId to, std::uint32_t nth)> repeats_old = {};
   /// Called when a read from a socket returns 0, with the same restrictions as `fate`.
   std::function<void(HostId)> read_end = {};
 };

@@ -76,6 +76,7 @@ struct RunResult {
   struct Count {
     std::uint64_t steps = 0, sent = 0, delivered = 0, lost = 0, bytes = 0, syncs = 0;
   } count;
+  std::vector<run::Fault> message_faults;  ///< see run::Network::message_faults()
   run::FaultEffects fault_effects;  ///< known only in the simulator
   Time ended = 0;
   /// How far the run had come when extra sessions began their final reads (driver.hpp); nothing if it has none.

@@ -55,6 +55,7 @@ RunResult Simulation::run() {
   if (aimed_) run_.schedule = faults_.as_run();
   run_.fault_effects = faults_.effects();
   network_.add_effects(run_.fault_effects);
+  run_.message_faults = network_.message_faults();
   if (!config_.schedule) add_asked(config_, config_.protocol->managed, run_.fault_effects);
   return std::move(run_);
 }

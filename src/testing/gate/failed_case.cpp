@@ -77,9 +77,8 @@ std::string further_shrinking(const GateResult& result, const CaseResult& one, c
   if (rerun.command.empty() || (failure.shrinking != run::kShrinkLimitReached && !failure.shrinking.starts_with(run::kShrinkInterrupted)))
     return "";
   const bool is_alone = std::ranges::all_of(result.cases, [&](const CaseResult& other) { return other.subject == one.subject; });
-  return rerun.command + (is_alone || rerun.command.find(" --only ") != std::string::npos ? "" : " --only " + shell_quoted(one.subject)) +
-         " --from " + std::to_string(failure.seed) + " --seeds 1 --shrink " +
-         std::to_string(std::max(kSecondsMin, result.elapsed_ms / 1000 / 60 * 120));
+  return rerun.command + (is_alone || rerun.has_only ? "" : " --only " + shell_quoted(one.subject)) + " --from " +
+         std::to_string(failure.seed) + " --seeds 1 --shrink " + std::to_string(std::max(kSecondsMin, result.elapsed_ms / 1000 / 60 * 120));
 }
 
 /// The last lines of each part of the output. A part is a heading, which says whose lines follow, and the indented lines below it.
@@ -113,38 +112,109 @@ std::string sign_of(ExitStatus outcome, const Palette& palette) {
   return palette.sign(outcome == ExitStatus::violated ? Answer::violated : Answer::unknown) + " ";
 }
 
-std::string bug_text(const GateResult& result, const CaseResult& one, Failure failure, const Rerun& rerun, std::size_t width,
-                     const Palette& palette) {
-  const auto paragraph = [&](const std::string& text) { return text.empty() ? "" : wrapped(printable(text), width, kIndent) + "\n"; };
-  const auto line = [](const char* label, const std::string& text) {
-    return text.empty() ? "" : kIndent + (label + printable(text)) + "\n";
-  };
+std::string lines_text(const std::vector<std::string>& lines, const std::string& indent) {
+  std::string text;
+  for (const std::string& line : lines) text += indent + printable(line) + "\n";
+  return text;
+}
+
+struct EntryAdvice {
+  std::string entry, note;
+};
+
+/// An entry is matched against the whole run, whose failure may need other faults than the smallest run's.
+bool differs_from_smallest(const KnownFailure& entry, const Failure& failure) {
+  const bool is_shrunk = failure.operations_before + failure.faults_before > 0;
+  std::vector<std::string> kinds = failure.needed_kinds;
+  std::erase_if(kinds, [&](const std::string& kind) {  // message faults never count for `by`
+    return (kind == "loss" || kind == "duplication" || kind == "reordering") && std::ranges::count(entry.by, kind) == 0;
+  });
+  return is_shrunk && entry.only && !std::ranges::is_permutation(entry.by, kinds);
+}
+
+std::vector<EntryAdvice> entry_advice(const Failure& failure) {
+  std::vector<EntryAdvice> all;
+  for (std::size_t i = 0; i < failure.entries.size(); ++i) {
+    std::string note = i < failure.entry_notes.size() ? failure.entry_notes[i] : "";
+    if (differs_from_smallest(failure.entries[i], failure))
+      note += std::string(note.empty() ? "" : "; ") + "\"by\" describes the original run, not the smallest";
+    all.push_back({entry_text(failure.entries[i]), note});
+  }
+  return all;
+}
+
+std::string entries_text(const std::vector<EntryAdvice>& entries, std::size_t width, const std::string& indent) {
+  std::string text;
+  for (const auto& [entry, note] : entries) {
+    text += indent + (text.empty() ? "to suppress it," : "and") + " add to \"known\": " + printable(entry) + "\n";
+    if (!note.empty()) text += wrapped(printable(note), width, indent + "  ") + "\n";
+  }
+  return text;
+}
+
+/// What the brief report says about one bug, in its order. An empty part is omitted.
+struct BugReport {
+  ExitStatus outcome = ExitStatus::violated;
+  std::string title;
+  std::vector<std::string> operations;  ///< the timeline of a violation
+  std::string explanation, picture, finding;
+  std::string choices;  ///< the end of the finding, if it is to be copied
+  std::string output;
+  std::vector<std::string> course;  ///< the timeline of another finding
+  std::vector<std::string> notes;
+  std::string faults;
+  std::vector<std::pair<std::string, std::string>> pointers;  ///< labels with a path or a command
+  std::vector<EntryAdvice> entries;
+};
+
+BugReport report_of(const GateResult& result, const CaseResult& one, const Failure& failure, const Rerun& rerun) {
+  BugReport report{.outcome = exit_status_of(failure.grade), .title = one.name + ": " + title_text(one, failure)};
+  const bool is_violation = failure.model != nullptr;
+  (is_violation ? report.operations : report.course) = failure.timeline;
   // The timeline has the lines of its operations.
-  const auto located = [&](const std::string& text) { return with_file(text, failure.timeline.empty() ? failure.history : ""); };
-  std::string text = "\n" + sign_of(exit_status_of(failure.grade), palette) +
-                     palette.bad(wrapped(printable(one.name + ": " + title_text(one, failure)), width, kIndent).substr(2)) + "\n";
-  const bool is_in_title = failure.model != nullptr && failure.names_model;
-  if (failure.model != nullptr) text += timeline_text(failure, "    ");
-  text += paragraph(located(failure.explanation));
-  if (failure.timeline.empty() && !picture_text(failure).empty()) text += indented(printable_lines(picture_text(failure)), "    ") + "\n";
-  const std::size_t choices =
-      failure.grade == Grade::not_run ? std::min(failure.what.find(kChoiceBegin), failure.what.size()) : failure.what.size();
-  text += paragraph(!is_in_title ? failure.what.substr(0, choices) : failure.further.empty() ? "" : "also: " + failure.further);
-  if (choices < failure.what.size()) text += indented(printable_text(failure.what.substr(choices + 1)), kIndent) + "\n";  // to be copied
-  text += output_text(failure);
-  if (failure.model == nullptr) text += timeline_text(failure, "    ");
-  const std::string faults = faults_text(failure);
-  failure.meanwhile.clear();
-  failure.injected.clear();
-  if (one.source != Source::simulated) failure.cause.clear();  // it lists the faults
-  for (std::string& remark : failure.remarks) remark = failure.model == nullptr ? remark : with_file(remark, failure.history);
-  for (const std::string& cause : cause_paragraphs(failure)) text += paragraph(cause);
-  text += paragraph(faults);
+  report.explanation = with_file(failure.explanation, failure.timeline.empty() ? failure.history : "");
+  if (failure.timeline.empty()) report.picture = picture_text(failure);
+
+  const std::size_t choices = failure.grade == Grade::not_run ? failure.what.find(kChoiceBegin) : std::string::npos;
+  if (choices != std::string::npos) report.choices = failure.what.substr(choices + 1);
+  const bool is_in_title = is_violation && failure.names_model;
+  if (!is_in_title) report.finding = failure.what.substr(0, choices);
+  if (is_in_title && !failure.further.empty()) report.finding = "also: " + failure.further;
+  report.output = output_text(failure);
+
+  const std::string remarks = joined(failure.remarks, " ");
+  report.notes = paragraphs_of({.recorded_cause = failure.recorded_cause,
+                                .remarks = is_violation ? with_file(remarks, failure.history) : remarks,
+                                .difference = failure.difference,
+                                .simulator = one.source == Source::simulated ? failure.cause : "",  // elsewhere it lists the faults
+                                .also = failure.also,
+                                .advice = failure.advice});
+  report.faults = faults_text(failure);
+
   const std::string folder = folder_of(result, failure), page = folder + "/report.html";
   std::error_code missing;
-  text +=
-      (std::filesystem::exists(page, missing) ? line("report: ", page) : line("directory: ", folder)) + line("replay: ", failure.command);
-  return text + line("shrink further: ", further_shrinking(result, one, failure, rerun)) + entry_lines(failure, width, kIndent);
+  report.pointers = {std::filesystem::exists(page, missing) ? std::pair("report: ", page) : std::pair("directory: ", folder),
+                     {"replay: ", failure.command},
+                     {"shrink further: ", further_shrinking(result, one, failure, rerun)}};
+  report.entries = entry_advice(failure);
+  return report;
+}
+
+std::string bug_text(const BugReport& report, std::size_t width, const Palette& palette) {
+  const auto paragraph = [&](const std::string& text) { return text.empty() ? "" : wrapped(printable(text), width, kIndent) + "\n"; };
+  std::string text =
+      "\n" + sign_of(report.outcome, palette) + palette.bad(wrapped(printable(report.title), width, kIndent).substr(2)) + "\n";
+  text += lines_text(report.operations, "    ");
+  text += paragraph(report.explanation);
+  if (!report.picture.empty()) text += indented(printable_lines(report.picture), "    ") + "\n";
+  text += paragraph(report.finding);
+  if (!report.choices.empty()) text += indented(printable_text(report.choices), kIndent) + "\n";
+  text += report.output;
+  text += lines_text(report.course, "    ");
+  for (const std::string& note : report.notes) text += paragraph(note);
+  text += paragraph(report.faults);
+  for (const auto& [label, target] : report.pointers) text += target.empty() ? "" : kIndent + label + printable(target) + "\n";
+  return text + entries_text(report.entries, width, kIndent);
 }
 
 /// The first run of each bug, and of each other kind of finding.
@@ -172,24 +242,14 @@ std::string needed_kinds_text(const Failure& failure) {
 }
 
 std::string entry_lines(const Failure& failure, std::size_t width, const std::string& indent) {
-  std::string text;
-  for (std::size_t i = 0; i < failure.entries.size(); ++i) {
-    text += indent + (i == 0 ? "to suppress it," : "and") + " add to \"known\": " + printable(entry_text(failure.entries[i])) + "\n";
-    if (i < failure.entry_notes.size() && !failure.entry_notes[i].empty())
-      text += wrapped(printable(failure.entry_notes[i]), width, indent + "  ") + "\n";
-  }
-  return text;
+  return entries_text(entry_advice(failure), width, indent);
 }
 
-std::string timeline_text(const Failure& failure, const std::string& indent) {
-  std::string text;
-  for (const std::string& line : failure.timeline) text += indent + printable(line) + "\n";
-  return text;
-}
+std::string timeline_text(const Failure& failure, const std::string& indent) { return lines_text(failure.timeline, indent); }
 
 std::string bugs_text(const GateResult& result, const CaseResult& one, const Rerun& rerun, std::size_t width, const Palette& palette) {
   std::string text;
-  for (const Failure* failure : shown_failures(one)) text += bug_text(result, one, *failure, rerun, width, palette);
+  for (const Failure* failure : shown_failures(one)) text += bug_text(report_of(result, one, *failure, rerun), width, palette);
   return text;
 }
 

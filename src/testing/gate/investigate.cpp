@@ -33,6 +33,7 @@
 #include "src/analysis/judgement/judgement.hpp"
 #include "src/analysis/judgement/violations.hpp"
 #include "src/analysis/judgement/equal_times.hpp"
+#include "src/analysis/report/html/followed_values.hpp"
 #include "src/analysis/report/json.hpp"
 #include "src/testing/search/second_run.hpp"
 #include "src/testing/search/coverage_text.hpp"
@@ -156,7 +157,7 @@ class Investigation {
     if (subject_.traits().repeats && run_.hash != 0 && run_.cut_short.empty()) repeat_and_shrink(of_model);
     failure_.model = about_;
     if (about_ != nullptr) find_core();
-    else if (small_history_) failure_.timeline = timeline_of(*small_history_, {}, course_, failure_.history);
+    else if (small_history_) tell_of_messages(nullptr), failure_.timeline = timeline_of(*small_history_, {}, course_, failure_.history);
     if (const std::string missing = still_missing_text(run_.coverage); about_ == &kEventual && !missing.empty())
       failure_.remarks.push_back("In the whole run, " + missing + ".");
     tell_other_symptoms();
@@ -278,6 +279,8 @@ class Investigation {
   }
 
   void take_smallest(run::Shrunk shrunk, const run::RunRecord& record) {
+    message_windows_ = message_windows(shrunk, subject_);
+    if (const std::string rates = shrunk.rates_text(); !rates.empty()) failure_.remarks.push_back(rates);
     failure_.operations_before = shrunk.whole.plan->size(), failure_.operations_after = shrunk.smallest.plan->size();
     failure_.faults_before = shrunk.whole.schedule->size(), failure_.faults_after = shrunk.smallest.schedule->size();
     for (const run::HeldThread& held : record.held)
@@ -306,7 +309,8 @@ class Investigation {
       const auto fault = std::ranges::find(course_.faults, held.fault);
       if (fault != course_.faults.end()) fault->at = held.from, fault->until = held.to;
     }
-    failure_.injected = injected_faults(record.coverage);
+    const auto loses_power = [&](const run::Fault& fault) { return course_.has_power_failures && fault.kind == run::Fault::Kind::crash && !fault.kill; };
+    failure_.injected = injected_faults(record.coverage, static_cast<std::uint64_t>(std::ranges::count_if(record.schedule, loses_power)));
     for (const run::Calmer& lasting : calmer_forms(scenario)) {
       if (lasting.name != run::kPowerFailures && !record.coverage.faults.contains(lasting.name)) failure_.injected.push_back(lasting.name);
     }
@@ -352,7 +356,23 @@ class Investigation {
     failure_.cause = cause->sentence, failure_.chain = cause->chain, failure_.asynchronous = cause->asynchronous;
   }
 
+  /// Adds the struck messages of the smallest run to its course.
+  void tell_of_messages(const Counterexample* counterexample) {
+    if (!small_history_ || subject_.traits().validates) return;
+    const Result<Trace, InputError> trace = trace_file((kept_.site.folder / subject_.traits().smallest.trace).string(), *small_history_);
+    if (!trace) return;
+    Time failed_at = trace->findings.empty() ? trace->until : trace->findings.front().at;
+    std::vector<std::size_t> carriers;
+    if (counterexample != nullptr) {
+      failed_at = trace->from;
+      for (const OpId op : counterexample->operations) failed_at = std::max(failed_at, small_history_->status(op) == Status::unknown ? small_history_->call(op) : small_history_->response(op));
+      for (const FollowedValues::Carrier& carrier : follow_values(*small_history_, *counterexample, *trace).carriers) carriers.push_back(carrier.line);
+    }
+    add_messages(course_, *trace, struck_messages(*trace, failed_at, message_windows_, carriers));
+  }
+
   void tell_of_clients(const Counterexample& counterexample) {
+    tell_of_messages(&counterexample);
     // The history of a subject that validates may be that of the whole run, although a smaller one has failed.
     const Course course = smallest_ && !small_history_ ? Course() : course_;
     failure_.timeline = timeline_of(*history_, counterexample.shown.empty() ? counterexample.operations : counterexample.shown, course, failure_.history);
@@ -385,7 +405,7 @@ class Investigation {
       kept_.evidence.write(kept_.folder + "/core.history", header + failure_.core);
     }
     write_script_and_verdicts(kept_, about_);
-    write_page(kept_, &failure_, small_history_.get(), smallest_findings_, quoted_);
+    write_page(kept_, &failure_, small_history_.get(), smallest_findings_, quoted_, message_windows_);
   }
 
   const KeptRun& kept_;
@@ -398,6 +418,7 @@ class Investigation {
   Failure failure_;
   std::vector<OpId> core_;
   Course course_;
+  std::vector<MessageWindow> message_windows_;
   std::vector<run::RoundAccount> rounds_;
   std::optional<run::Scenario> smallest_;
   std::vector<run::Finding> smallest_findings_;

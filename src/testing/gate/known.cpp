@@ -59,23 +59,50 @@ bool is_echo(const Symptom& symptom, const Symptom& earlier) {
 
 struct MatchedSymptom {
   Symptom symptom;
+  std::vector<OpId> explained = {};     ///< of a violation: the operations that its explanation names, sorted
   std::vector<std::string> names = {};  ///< of the entries that excuse it
   bool is_echo = false;
 };
+
+MatchedSymptom explained_symptom(const run::Finding& finding, const Run& run, const Case& one, const Config& config) {
+  MatchedSymptom found{{finding, kind_in_entries(finding.grade), finding.grade == Grade::violated ? finding.what : finding.code}};
+  Symptom& symptom = found.symptom;
+  if (finding.is_assertion) symptom.kind = "assertion";
+  if (const Model* const model = model_named(finding.model); model != nullptr && contains(run.violated, model)) {
+    const Verdict verdict = check(*run.history, *model, check_options(one, config, true));
+    symptom.kind = verdict.counterexample ? name_of(verdict.counterexample->anomaly) : "";
+    if (verdict.counterexample && finding.grade == Grade::violated) {
+      symptom.identity = violation_title(*run.history, *model, *verdict.counterexample);
+      found.explained = verdict.counterexample->shown;
+      std::ranges::sort(found.explained);
+    }
+  }
+  if (finding.grade == Grade::invariant_broken) symptom.identity = masked_line(finding.fatal_line);
+  if (symptom.identity.empty()) symptom.identity = meaning_of(finding.grade);
+  return found;
+}
+
+/// One anomaly may violate two models of which neither implies the other.
+bool is_same_anomaly(const MatchedSymptom& one, const MatchedSymptom& other) {
+  if (one.explained.empty() || other.explained.empty()) return false;
+  return std::ranges::includes(one.explained, other.explained) || std::ranges::includes(other.explained, one.explained);
+}
 
 /// The violations come first.
 std::vector<MatchedSymptom> matched_symptoms(const Run& run, const run::RunRecord& record, const Case& one, const Config& config,
                                              const Origin* origin) {
   std::vector<MatchedSymptom> all;
-  for (const Model* model : weakest_violated(run, one)) all.push_back({symptom_of(run::violation_of(*model), run, one, config)});
+  for (const Model* model : weakest_violated(run, one)) all.push_back(explained_symptom(run::violation_of(*model), run, one, config));
   for (const run::Finding& finding : run.findings) {
-    if (counts(finding, one.expect)) all.push_back({symptom_of(finding, run, one, config)});
+    if (counts(finding, one.expect)) all.push_back(explained_symptom(finding, run, one, config));
   }
   for (auto next = all.begin(); next != all.end(); ++next) {
-    const auto first =
-        std::find_if(all.begin(), next, [&](const MatchedSymptom& earlier) { return is_echo(next->symptom, earlier.symptom); });
+    auto first = std::find_if(all.begin(), next, [&](const MatchedSymptom& earlier) { return is_echo(next->symptom, earlier.symptom); });
+    if (first == next) next->names = matches_of(next->symptom, record, one, config, origin);
+    if (first == next && next->names.empty())
+      first = std::find_if(all.begin(), next, [&](const MatchedSymptom& earlier) { return is_same_anomaly(*next, earlier); });
     next->is_echo = first != next;
-    next->names = next->is_echo ? first->names : matches_of(next->symptom, record, one, config, origin);
+    if (next->is_echo) next->names = first->names;
   }
   return all;
 }
@@ -83,17 +110,7 @@ std::vector<MatchedSymptom> matched_symptoms(const Run& run, const run::RunRecor
 }  // namespace
 
 Symptom symptom_of(const run::Finding& finding, const Run& run, const Case& one, const Config& config) {
-  Symptom symptom{finding, kind_in_entries(finding.grade), finding.grade == Grade::violated ? finding.what : finding.code};
-  if (finding.is_assertion) symptom.kind = "assertion";
-  if (const Model* const model = model_named(finding.model); model != nullptr && contains(run.violated, model)) {
-    const Verdict verdict = check(*run.history, *model, check_options(one, config, true));
-    symptom.kind = verdict.counterexample ? name_of(verdict.counterexample->anomaly) : "";
-    if (verdict.counterexample && finding.grade == Grade::violated)
-      symptom.identity = violation_title(*run.history, *model, *verdict.counterexample);
-  }
-  if (finding.grade == Grade::invariant_broken) symptom.identity = masked_line(finding.fatal_line);
-  if (symptom.identity.empty()) symptom.identity = meaning_of(finding.grade);
-  return symptom;
+  return explained_symptom(finding, run, one, config).symptom;
 }
 
 std::string set_known_aside(Run& run, const run::RunRecord& record, const Case& one, const Config& config, const Origin* origin) {
@@ -104,7 +121,7 @@ std::string set_known_aside(Run& run, const run::RunRecord& record, const Case& 
   std::vector<const Model*> open;
   std::vector<run::Finding> left;
   std::string first;
-  for (const auto& [symptom, names, is_echo] : all) {
+  for (const auto& [symptom, explained, names, is_echo] : all) {
     const run::Finding& finding = symptom.finding;
     if (names.empty()) finding.grade == Grade::violated ? open.push_back(model_named(finding.model)) : left.push_back(finding);
     if (is_echo) continue;

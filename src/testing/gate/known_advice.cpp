@@ -26,7 +26,7 @@ namespace clio::gate {
 namespace {
 
 constexpr std::size_t kIdentitiesMax = 250, kSamplesMax = 200;
-constexpr std::size_t kRunsAlwaysTried = 4;  // of a violation, whatever limits.shrink is
+constexpr std::size_t kRunsTriedByDefault = 4;  // of a violation, unless limits.shrink is set
 constexpr const char* kPinned =
     "this entry uses line numbers or offsets, because nothing else distinguishes this failure; the entry may stop matching if you edit the "
     "server's code";
@@ -151,19 +151,22 @@ std::vector<ProposedEntry> KnownAdvice::by_words(const Case& one, std::vector<Sa
   return all;
 }
 
-std::vector<ProposedEntry> KnownAdvice::by_faults(const KeptRun& kept, const Samples& samples, const run::ShrinkOptions& options) {
+std::vector<ProposedEntry> KnownAdvice::by_faults(const KeptRun& kept, const Samples& samples, const run::ShrinkOptions& unlimited) {
   const Case& one = kept.one;
-  const auto deadline = std::chrono::steady_clock::now() + options.limit;
+  const auto deadline = std::chrono::steady_clock::now() + unlimited.limit;
+  run::ShrinkOptions options = unlimited;
+  options.site.stop = [&] { return unlimited.site.stopped() || std::chrono::steady_clock::now() >= deadline; };
   std::vector<ProposedEntry> all;
   std::vector<std::uint64_t> matched;  // by each entry
   std::uint64_t tried = 0;
   for (std::size_t i = 0; i < samples.kept.size() && one.simulated() && !options.site.stopped(); ++i) {
-    if (i >= kRunsAlwaysTried && (std::chrono::steady_clock::now() >= deadline || options.runs_max > 0)) break;
+    if (i >= kRunsTriedByDefault && options.runs_max > 0) break;
     const Sample& sample = samples.kept[i];
     const run::Finding wanted = wanted_for(sample.symptom);
     const run::Scenario drawn = one.runs->draw(sample.seed);
     const bool leaves_trace = needs_trace(kept, sample.symptom.identity, sample.seed);
-    const run::Trial whole = trial_of(*one.runs, replay(*one.runs, drawn, options.site, leaves_trace), wanted, options.check);
+    const run::Trial whole =
+        trial_of(*one.runs, replay(*one.runs, drawn, leaves_trace ? unlimited.site : options.site, leaves_trace), wanted, options.check);
     if (whole.outcome != run::Trial::Outcome::fails) continue;
     run::KindTrials kinds(*one.runs, as_run(drawn, whole.record), wanted, options);
     const auto matches = [&](const ProposedEntry& earlier) {
@@ -180,7 +183,8 @@ std::vector<ProposedEntry> KnownAdvice::by_faults(const KeptRun& kept, const Sam
   const Sample& first = samples.kept.front();
   if (all.empty() && options.site.stopped()) {
     const std::string note =
-        "this entry matches every " + anomaly_in_words(first.symptom.kind) + "; let the gate finish to get a narrower entry";
+        "this entry matches every " + anomaly_in_words(first.symptom.kind) +
+        (unlimited.site.stopped() ? "; let the gate finish to get a narrower entry" : "; raise --shrink to get a narrower entry");
     return {{{.as = {first.symptom.kind}}, first.seed, note}};
   }
   if (all.empty()) return {{{.as = {first.symptom.kind}}, first.seed, note_on_breadth(first.symptom.finding)}};

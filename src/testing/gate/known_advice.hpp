@@ -44,7 +44,8 @@ class KnownAdvice {
   /// faults (`by` and `only`), because checking them requires replaying the run.
   [[nodiscard]] std::vector<std::string> others_like(const KnownFailure& entry, const Case& one, const std::string& identity) const;
   [[nodiscard]] std::vector<ProposedEntry> by_words(const Case& one, std::vector<Sample> open) const;
-  [[nodiscard]] static std::vector<ProposedEntry> by_faults(const KeptRun& kept, const Samples& samples, const run::ShrinkOptions& options);
+  [[nodiscard]] static std::vector<ProposedEntry> by_faults(const KeptRun& kept, const Samples& samples,
+                                                            const run::ShrinkOptions& unlimited);
 
   std::map<const Case*, std::map<std::string, Samples>> samples_;  ///< by case and Symptom::identity
 };

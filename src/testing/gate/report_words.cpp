@@ -372,17 +372,24 @@ std::string headline_text(const Failure& failure) {
   return failure.further.empty() ? title : title + "; " + failure.further;
 }
 
-std::vector<std::string> cause_paragraphs(const Failure& failure) {
+std::vector<std::string> paragraphs_of(const Causes& causes) {
   std::vector<std::string> all;
-  if (!failure.recorded_cause.empty()) all.push_back("cause: " + failure.recorded_cause);
-  if (!failure.meanwhile.empty()) all.push_back("meanwhile: " + failure.meanwhile);
-  if (!failure.remarks.empty()) all.push_back("note: " + joined(failure.remarks, " "));
-  if (!failure.difference.empty()) all.push_back("not repeatable: " + failure.difference);
-  if (!failure.injected.empty()) all.push_back("faults: " + joined(failure.injected, ", "));
-  if (!failure.cause.empty()) all.push_back("simulator: " + failure.cause);
-  for (const std::string& other : failure.also) all.push_back("also: in the whole run, " + other);
-  if (!failure.advice.empty()) all.push_back("advice: " + failure.advice);
+  const auto add = [&](const char* label, const std::string& text) {
+    if (!text.empty()) all.push_back(label + text);
+  };
+  add("cause: ", causes.recorded_cause);
+  add("meanwhile: ", causes.meanwhile);
+  add("note: ", causes.remarks);
+  add("not repeatable: ", causes.difference);
+  add("faults: ", causes.faults);
+  add("simulator: ", causes.simulator);
+  for (const std::string& other : causes.also) add("also: in the whole run, ", other);
+  add("advice: ", causes.advice);
   return all;
+}
+
+std::vector<std::string> cause_paragraphs(const Failure& failure) {
+  return paragraphs_of({failure.recorded_cause, failure.meanwhile, joined(failure.remarks, " "), failure.difference, joined(failure.injected, ", "), failure.cause, failure.also, failure.advice});
 }
 
 const std::string& picture_text(const Failure& failure) { return failure.title.empty() ? failure.core : failure.picture; }

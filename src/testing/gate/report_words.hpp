@@ -75,6 +75,19 @@ namespace clio::gate {
 [[nodiscard]] std::string shrinking_text(const Failure& failure);
 /// What went wrong in one line: "linearizable is violated: stale read".
 [[nodiscard]] std::string headline_text(const Failure& failure);
+/// The parts of a report that follow the explanation. An empty part is left out.
+struct Causes {
+  std::string recorded_cause = {};
+  std::string meanwhile = {};
+  std::string remarks = {};
+  std::string difference = {};
+  std::string faults = {};
+  std::string simulator = {};
+  std::vector<std::string> also = {};
+  std::string advice = {};
+};
+/// Returns one paragraph for each part, beginning with its label.
+[[nodiscard]] std::vector<std::string> paragraphs_of(const Causes& causes);
 /// What follows the explanation, a paragraph each: the cause, the annotations and the remarks in the words of `clio check`, then what the
 /// simulator adds. Each begins with a label in lower case.
 [[nodiscard]] std::vector<std::string> cause_paragraphs(const Failure& failure);

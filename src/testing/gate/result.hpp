@@ -239,6 +239,7 @@ struct Rerun {
   bool is_editable = true;                            ///< the configuration is the user's own
   bool has_summary = true;                            ///< summary.md was written
   std::string base = {};                              ///< --base, which `command` omits because it does not apply to a single seed
+  bool has_only = false;                              ///< `command` has the option --only
 };
 /// For people, at the end of the program's output. Paragraphs are broken at `width`; tables and commands, which one copies, are not.
 [[nodiscard]] std::string text_report(const GateResult& result, std::size_t width = 100, const Palette& palette = Palette(), Caught caught = Caught::hidden, Detail detail = Detail::all, const Rerun& rerun = {});

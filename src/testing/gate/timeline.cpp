@@ -5,6 +5,7 @@
 #include <array>
 #include <set>
 
+#include "adapters/text/utf8.hpp"
 #include "checker/explain/words.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/regex.hpp"
@@ -62,12 +63,17 @@ std::string fault_text(const run::Fault& fault, const Course& course) {
   if (fault.kind == run::Fault::Kind::round && fault.side.size() > 1)
     return "round in which only " + joined(fault.side, ", ", [&](run::Node node) { return node_name(node, course.roles); }) + " can talk";
   const bool loses_power = fault.kind == run::Fault::Kind::crash && !fault.kill && course.has_power_failures;
-  return label_of(fault, course.roles) + (loses_power ? " (power failure)" : "") + lost_messages_text(fault, course.roles);
+  const std::string label = label_of(fault, course.roles);
+  return (loses_power ? run::as_power_failure(label) : label) + lost_messages_text(fault, course.roles);
 }
 
 /// All faults if there are few, or else those that overlap the operations, if these are few.
 void add_faults(std::vector<TimelineRow>& rows, const Course& course) {
   std::vector<run::Fault> faults = course.faults;
+  const auto is_between_nodes = [](const run::Fault& fault) {
+    return fault.is_message_fault() && !fault.nodes.empty() && !fault.side.empty();
+  };
+  if (!course.messages.empty()) std::erase_if(faults, is_between_nodes);
   if (faults.size() > kFaultsShown && !rows.empty()) {
     const run::Time begin = std::ranges::min(rows, {}, &TimelineRow::begin).begin, end = std::ranges::max(rows, {}, &TimelineRow::end).end;
     std::erase_if(faults, [&](const run::Fault& fault) { return fault.at > end || std::max(fault.at, fault.until) < begin; });
@@ -81,7 +87,50 @@ void add_faults(std::vector<TimelineRow>& rows, const Course& course) {
   for (const run::Fault& fault : faults) rows.push_back({fault.at, fault.is_instant() ? fault.at : fault.until, fault_text(fault, course)});
 }
 
+std::string gist_of(std::string text) {
+  constexpr std::size_t kGistMax = 80;
+  std::ranges::replace_if(
+      text, [](unsigned char c) { return c < ' '; }, ' ');
+  return shortened(text.erase(text.find_last_not_of(' ') + 1), kGistMax);
+}
+
 }  // namespace
+
+std::vector<MessageWindow> message_windows(const run::Shrunk& shrunk, const run::Subject& subject) {
+  std::vector<MessageWindow> windows;
+  for (const run::Fault& fault : *shrunk.smallest.schedule) {
+    if (!fault.is_message_fault() || fault.nodes.empty() || fault.side.empty()) continue;
+    windows.push_back({.from = static_cast<std::uint32_t>(index(fault.node())),
+                       .to = static_cast<std::uint32_t>(index(fault.receiver())),
+                       .at = fault.at,
+                       .until = fault.until,
+                       .is_of_arrival = fault.repeats_old_datagrams(),
+                       .is_needed = std::ranges::count(shrunk.needed, subject.fault_text(shrunk.smallest, fault)) > 0});
+  }
+  return windows;
+}
+
+void add_messages(Course& course, const Trace& trace, const StruckMessages& struck) {
+  const auto time = [&](Time at) { return (at - trace.from) / trace.microsecond; };
+  std::set<std::size_t> logged;
+  for (const StruckMessage& one : struck.shown) {
+    const Trace::Message& message = trace.messages[one.message];
+    const bool is_lost = one.how == StruckMessage::How::lost;
+    const std::string sent = message.line == message.arrival_line
+                                 ? "sent before the run"
+                                 : "sent at " + decimals(static_cast<double>(time(message.sent)) / run::kSecond, 3) + " s";
+    const std::string fate = is_lost ? "is lost" : one.how == StruckMessage::How::late ? sent + ", arrives late" : sent + ", arrives again";
+    const std::string& body = trace.bodies[message.body];
+    const std::string content = body.empty() || message.is_binary ? trace.texts[message.text] : body;
+    course.messages.push_back({time(is_lost ? message.sent : message.arrived),
+                               "message from " + trace.nodes[message.from] + " to " + trace.nodes[message.to] + (is_lost ? " " : ", ") +
+                                   fate + (one.is_needed ? " (the run passes without this)" : "") + ": " + gist_of(content)});
+    if (!one.next_log || !logged.insert(*one.next_log).second) continue;
+    const Trace::Note& note = trace.notes[*one.next_log];
+    course.messages.push_back({time(note.at), trace.nodes[note.node] + " logs: " + gist_of(trace.texts[note.text])});
+  }
+  course.other_messages = struck.others;
+}
 
 std::vector<std::string> timeline_of(const History& history, std::span<const OpId> operations, const Course& course,
                                      const std::string& file) {
@@ -97,6 +146,7 @@ std::vector<std::string> timeline_of(const History& history, std::span<const OpI
     widths = {std::max(widths[0], columns(row.who)), std::max(widths[1], columns(row.what))};
   }
   add_faults(rows, course);
+  for (const MessageNote& note : course.messages) rows.push_back({note.at, note.at, note.text});
   std::ranges::stable_sort(rows, {}, &TimelineRow::begin);
 
   const int digits = moments.size() == milliseconds.size() ? 3 : 6;  // the order of the operations must show
@@ -109,6 +159,8 @@ std::vector<std::string> timeline_of(const History& history, std::span<const OpI
     line += padded(row.who, widths[0] + 2) + padded(row.what, widths[1] + 2) + row.place;
     lines.push_back(line.erase(line.find_last_not_of(' ') + 1));
   }
+  if (!course.messages.empty() && course.other_messages > 0)
+    lines.push_back("(lost, repeated or late messages that are not shown: " + std::to_string(course.other_messages) + ")");
   return lines;
 }
 

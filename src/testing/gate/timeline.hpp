@@ -5,9 +5,17 @@
 #include <string_view>
 #include <vector>
 
+#include "src/analysis/report/html/struck_messages.hpp"
 #include "src/simulator/run/record.hpp"
+#include "src/testing/search/shrink.hpp"
 
 namespace clio::gate {
+
+/// A message that a fault has struck (see StruckMessage), in words.
+struct MessageNote {
+  run::Time at = 0;
+  std::string text;
+};
 
 /// Details of a run that its history does not contain. They are available only if Clio itself recorded the run's timestamps.
 struct Course {
@@ -15,7 +23,14 @@ struct Course {
   std::vector<run::Contacts> contacts = {};  ///< the nodes that the client exchanged data with, by operation id
   run::Roles roles = {};
   bool has_power_failures = false;  ///< if true, a crash is a power failure, unless Fault::kill marks it as a plain process kill
+  std::vector<MessageNote> messages = {};
+  std::size_t other_messages = 0;  ///< the struck messages that `messages` omits
 };
+
+/// Returns the message faults of the smallest run that hit messages between nodes.
+[[nodiscard]] std::vector<MessageWindow> message_windows(const run::Shrunk& shrunk, const run::Subject& subject);
+/// Fills in Course::messages and Course::other_messages.
+void add_messages(Course& course, const Trace& trace, const StruckMessages& struck);
 
 /// Returns a timeline with one line per operation: its times, its client, the nodes that responded, and its line number in `file`. The
 /// faults are listed among the operations if there are only a few. The result is empty if there are too many operations, or if the history

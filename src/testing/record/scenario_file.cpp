@@ -168,6 +168,25 @@ void read_site(Members& members, run::Fault& fault) {
   fault.skip = static_cast<std::uint32_t>(members.number("skip", 0, kSkipMax, 0));
 }
 
+constexpr const char* kClientsAsEnd = "clients";
+
+/// Only the included store has links to clients that can lose a message.
+void read_message_fault(Members& members, run::Fault& fault, const run::Scenario& config, std::size_t reachable, bool servers) {
+  const auto end_named = [&](const std::string& name) {
+    const OrderedJson& end = members.required(name);
+    const bool is_clients = !servers && fault.kind == run::Fault::Kind::loss && end == kClientsAsEnd;
+    return is_clients ? run::kNobody : node_in(end, members.path(name), reachable, config.roles, "a whole number");
+  };
+  const run::Node from = end_named("from"), to = end_named("to");
+  if (from == to) expected(members.path("to"), members.required("to"), "a receiver that differs from the sender");
+  if (from != run::kNobody) fault.nodes = {from};
+  if (to != run::kNobody) fault.side.insert(to);
+  fault.skip = static_cast<std::uint32_t>(members.number("nth", 1, 1'000'000, 0));
+  const bool is_old = servers && fault.kind == run::Fault::Kind::duplication && members.truth("old", false);
+  if (fault.kind != run::Fault::Kind::loss && !is_old) fault.amount = members.number("amount", 1, kLongest);
+  members.nothing_else();
+}
+
 void read_schedule(const OrderedJson& json, run::Scenario& config, const store::Entry* protocol) {
   const bool servers = protocol == nullptr;
   if (!json.is_array()) expected("schedule", json, "an array of faults");
@@ -184,6 +203,11 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     fault.at = members.number("at", 0, kLongest);
     if (fault.kind == Kind::reset || fault.is_change_by_command()) fault.until = members.number("until", fault.at, kLongest + 1, fault.at + 1);
     else fault.until = fault.kind == Kind::join ? fault.at + 1 : members.number("until", fault.at + 1, kLongest);
+    if (fault.is_message_fault()) {
+      read_message_fault(members, fault, config, reachable, servers);
+      schedule.push_back(fault);
+      continue;
+    }
     if ((fault.kind == Kind::leave || fault.kind == Kind::join) && !protocol->managed) {
       throw WrongMember{where + ".fault is \"" + std::string(name_of(fault.kind)) + "\", which needs a membership manager, but the protocol " + std::string(protocol->id) + " has none"};
     }
@@ -369,6 +393,14 @@ std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const r
     json["schedule"] = OrderedJson::array();
     for (const run::Fault& fault : *config.schedule) {
       OrderedJson one{{"fault", name_of(fault.kind)}, {"at", fault.at}, {"until", fault.until}};
+      if (fault.is_message_fault()) {
+        for (const auto& [name, end] : {std::pair("from", fault.node()), {"to", fault.receiver()}}) one[name] = end == run::kNobody ? OrderedJson(kClientsAsEnd) : OrderedJson(name_of_node(end));
+        if (fault.skip != 0) one["nth"] = fault.skip;
+        if (fault.amount != 0) one["amount"] = fault.amount;
+        if (fault.repeats_old_datagrams()) one["old"] = true;
+        json["schedule"].push_back(std::move(one));
+        continue;
+      }
       const bool partition = fault.kind == run::Fault::Kind::partition;
       if (fault.holds_thread()) one["site"] = site_of(fault);
       else if (!fault.name.empty()) one["name"] = fault.name;

@@ -174,7 +174,16 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   return lines;
 }
 
-std::vector<std::string> injected_faults(const Coverage& coverage) { return fault_counts(coverage, &FaultEffect::came); }
+std::vector<std::string> injected_faults(Coverage coverage, std::uint64_t power_failures) {
+  const auto crashes = coverage.faults.find(name_of(Fault::Kind::crash));
+  if (power_failures == 0 || crashes == coverage.faults.end()) return fault_counts(coverage, &FaultEffect::came);
+  power_failures = std::min(power_failures, crashes->second.came);
+  crashes->second.came -= power_failures;
+  const std::uint64_t with_loss = std::exchange(coverage.faults[kPowerFailures].had_effect, 0);
+  std::vector<std::string> all = fault_counts(coverage, &FaultEffect::came);
+  all.insert(all.begin(), many(power_failures, "power failure") + (with_loss == 0 ? "" : " (" + with_commas(with_loss) + " lost data)"));
+  return all;
+}
 
 std::string tested_in_brief(const Coverage& coverage) {
   constexpr std::size_t kKindsMax = 5;

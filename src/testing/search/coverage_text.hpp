@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -18,8 +19,8 @@ namespace clio::run {
 [[nodiscard]] std::vector<std::string> untested_failures(const Coverage& coverage);
 /// Lists what the runs did not test, in short phrases such as "race conditions". Gaps caused by a configuration mistake are not included.
 [[nodiscard]] std::vector<std::string> untested_in_brief(const Coverage& coverage);
-/// Returns a count such as "2 crashes" for each kind of fault that was injected.
-[[nodiscard]] std::vector<std::string> injected_faults(const Coverage& coverage);
+/// Returns a count such as "2 crashes" for each kind of fault that was injected. `power_failures` of the crashes are counted as such.
+[[nodiscard]] std::vector<std::string> injected_faults(Coverage coverage, std::uint64_t power_failures = 0);
 
 /// True if the setting is a number of nodes or the object type (such as register or list). Used to give a low priority to warnings that
 /// some values of these settings were never tried, which is normal in a short gate.

@@ -58,7 +58,7 @@ class ShortRunSearch {
     site.keep = Site::Keep::nothing;
     site.wanted = &wanted_;
     RunRecord record = subject_.run(scenario, site);
-    const std::size_t size = ShrinkBudget::size_of(record);
+    const ShrinkBudget::Size size = ShrinkBudget::size_of(record);
     Trial trial = trial_of(subject_, std::move(record), wanted_, options_.check);
     budget_.count(size, trial.outcome);
     if (trial.outcome != Trial::Outcome::fails || site.stopped()) return false;

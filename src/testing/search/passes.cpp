@@ -56,7 +56,8 @@ std::vector<Scenario> last_stretches(const Shrinker& shrinker) {
   for (const Time start : starts) {
     Scenario stretch = starting_at(best, std::min(start, core.front()->call.at));
     for (Fault& fault : *stretch.schedule) {
-      if (fault.kind == Fault::Kind::duplication) fault.ratio = 1;  // chance would pick other messages in the shorter run
+      if (fault.kind == Fault::Kind::duplication && !fault.is_message_fault())
+        fault.ratio = 1;  // chance would pick other messages in the shorter run
     }
     const std::size_t calls = best.plan->size();
     if (calls > 8 ? stretch.plan->size() > calls / 2 : stretch.schedule->size() == best.schedule->size()) continue;
@@ -97,7 +98,99 @@ bool try_fault(Shrinker& shrinker, std::size_t number, const std::function<void(
   });
 }
 
+/// Few messages usually matter, so the first attempts keep only those from the time of the counterexample.
+bool fewer_message_faults(Shrinker& shrinker) {
+  const auto message_faults = [&] {
+    std::vector<std::vector<std::size_t>> groups;
+    for (std::size_t place = 0; place < shrinker.best().schedule->size(); ++place) {
+      if ((*shrinker.best().schedule)[place].is_message_fault()) groups.push_back({place});
+    }
+    return groups;
+  };
+  const std::vector<const Invoked*> core = planned_core(shrinker);
+  const auto keep_near_core = [&](Scenario& scenario) {
+    std::erase_if(*scenario.schedule, [&](const Fault& fault) {
+      const auto overlaps = [&](const Invoked* one) { return fault.until >= one->began && fault.at <= std::max(one->began, one->ended); };
+      return fault.is_message_fault() && std::ranges::none_of(core, overlaps);
+    });
+  };
+  const bool changed = !core.empty() && shrinker.try_change(keep_near_core);
+  return leave_out_groups(shrinker, &Scenario::schedule, message_faults()) || changed;
+}
+
+void widen_message_faults(Scenario& scenario) {
+  constexpr Time kWider = 50 * kMillisecond;
+  for (Fault& fault : *scenario.schedule) {
+    if (!fault.is_message_fault()) continue;
+    fault.at = std::max<Time>(0, fault.at - kWider);
+    fault.until += kWider;
+    fault.skip = 0;
+  }
+  std::ranges::stable_sort(*scenario.schedule, {}, &Fault::at);
+}
+
+/// A crash may have to follow a response within a millisecond, but an operation takes a different time once others are removed. So this
+/// measures the operation without the crash, and moves the crash to match. `kept` has each operation's index in the best run.
+bool try_with_crash_at_response(Shrinker& shrinker, const Scenario& candidate, const std::vector<std::size_t>& kept) {
+  constexpr Time kNear = 2 * kMillisecond;
+  for (std::size_t place = 0; place < kept.size(); ++place) {
+    const Invoked before = shrinker.record().invoked[kept[place]];
+    const auto crash = std::ranges::find_if(
+        *candidate.schedule, [&](const Fault& fault) { return fault.takes_node_down() && std::abs(fault.at - before.ended) <= kNear; });
+    if (before.call.operation == Operation::read || crash == candidate.schedule->end()) continue;
+    Scenario unharmed = candidate;
+    unharmed.schedule->assign(candidate.schedule->begin(), crash);
+    if (shrinker.try_out(unharmed)) return true;
+    const std::map<std::size_t, Time> ends = shrinker.ends_in(unharmed);
+    if (!ends.contains(place)) return false;
+    std::vector<Scenario> moved;
+    for (const Time offset : {0, 200, -200}) moved.push_back(shifted_from(candidate, crash->at, ends.at(place) - before.ended + offset));
+    return try_each(shrinker, moved);
+  }
+  return false;
+}
+
 }  // namespace
+
+bool explanation_alone(Shrinker& shrinker) {
+  if (shrinker.explained().empty()) return false;
+  const std::optional<Time> failed_at = shrinker.finding().at;
+  Scenario candidate = healed_by(shrinker.best(), failed_at ? *failed_at + kMillisecond : shrinker.record().healed_at);
+  candidate.plan = calls_around(shrinker.record().invoked, shrinker.explained(), {});
+  const std::vector<std::size_t> kept = shrinker.explained();
+  const auto fails_with = [&](const Scenario& scenario) {
+    return shrinker.try_out(scenario) || try_with_crash_at_response(shrinker, scenario, kept);
+  };
+  if (candidate.plan->size() < shrinker.best().plan->size() && fails_with(candidate)) return true;
+  const bool is_no_larger = candidate.plan->size() <= shrinker.best().plan->size();
+  return is_no_larger && std::erase_if(*candidate.schedule, std::mem_fn(&Fault::is_message_fault)) > 0 && fails_with(candidate);
+}
+
+bool listed_messages(Shrinker& shrinker) {
+  const Faults& rates = shrinker.best().faults;
+  if (rates.loss + rates.duplication + rates.reordering == 0) return false;
+  Scenario listed = with_message_faults(shrinker.best(), shrinker.record().message_faults);
+  std::erase_if(*listed.schedule, std::mem_fn(&Fault::repeats_old_datagrams));
+  listed.faults.old_duplicates = rates.old_duplicates;  // they follow each restart, wherever later passes move it
+  if (!shrinker.try_out(listed)) return false;
+  fewer_message_faults(shrinker);
+  shrinker.try_change(widen_message_faults);
+  return true;
+}
+
+bool single_messages(Shrinker& shrinker) {
+  const auto narrow = [&] {
+    const bool has_any =
+        !message_rates(shrinker.best()).empty() || std::ranges::any_of(*shrinker.best().schedule, &Fault::is_message_fault);
+    if (!has_any || !shrinker.try_out(with_message_faults(shrinker.best(), shrinker.record().message_faults))) return false;
+    fewer_message_faults(shrinker);
+    return true;
+  };
+  const bool lists_whole_links = shrinker.best().faults.old_duplicates != 0;
+  if (!narrow()) return false;
+  if (lists_whole_links) narrow();
+  return true;
+}
 
 bool pin_and_cut(Shrinker& shrinker) {
   Scenario scenario = shrinker.best();
@@ -111,6 +204,7 @@ bool cut(Shrinker& shrinker) { return cut_from(shrinker, Scenario(shrinker.best(
 
 bool focus(Shrinker& shrinker) {
   if (shrinker.finding().calls.empty()) return false;
+  if (explanation_alone(shrinker)) return true;
   std::vector<Scenario> candidates = last_stretches(shrinker);
   constexpr Around kChoices[] = {
       {}, {.turning = true}, {.changes = 4}, {.calls = 32}, {.own_calls = true, .turning = true}, {.changes = kAll}, {.calls = kAll}};
@@ -283,6 +377,7 @@ bool fewer_nodes(Shrinker& shrinker) {
 bool shorter_faults(Shrinker& shrinker) {
   bool changed = false;
   for (std::size_t i = 0; i < shrinker.best().schedule->size(); ++i) {
+    if ((*shrinker.best().schedule)[i].is_message_fault()) continue;  // see single_messages()
     const auto length = [&] { return (*shrinker.best().schedule)[i].until - (*shrinker.best().schedule)[i].at; };
     for (const auto end : {&Fault::until, &Fault::at}) {
       const auto halve = [&](Fault& fault) { fault.*end = (fault.at + fault.until) / 2 / kMillisecond * kMillisecond; };

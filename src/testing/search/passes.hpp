@@ -7,6 +7,8 @@
 namespace clio::run::passes {
 
 // Passes that remove parts.
+/// Tries to keep only the operations that the violation's explanation names, and to end the run after them.
+bool explanation_alone(Shrinker& shrinker);
 /// Fixes each operation at its actual start time (see pinned()), so that later passes can remove operations without shifting the others.
 /// Also truncates the run after the failure, if the run then still fails.
 bool pin_and_cut(Shrinker& shrinker);
@@ -20,6 +22,11 @@ bool fewer_faults(Shrinker& shrinker);
 bool fewer_held_threads(Shrinker& shrinker);
 /// Disables the faults that occur at random, such as message loss, as opposed to scheduled faults.
 bool calmer(Shrinker& shrinker);
+/// Replaces the rates of lost, duplicated and reordered messages by message faults, and removes those that the failure does not need. It
+/// widens the windows of the others, so that they still hit their messages when later passes change the timing.
+bool listed_messages(Shrinker& shrinker);
+/// Narrows the message faults, the remaining rates and the old duplicates to the single messages that the failure needs.
+bool single_messages(Shrinker& shrinker);
 /// Tries three simplifications: using a smaller cluster, resetting each of the server file's `choices` to its first value, and changing
 /// each partition so that it does not cut off clients.
 bool plainer_world(Shrinker& shrinker);

@@ -169,6 +169,19 @@ Scenario with_shorter_gaps(Scenario scenario, Time gap_max, Time from, Time to) 
   return scenario;
 }
 
+Scenario shifted_from(Scenario scenario, Time from, Time shift) {
+  const Time to = std::max<Time>(1, from + shift);
+  const auto move = [&](Time& time) { time = time >= from ? time - from + to : std::min(time, to); };
+  move(scenario.duration);
+  for (Call& call : *scenario.plan) move(call.at);
+  for (Fault& fault : *scenario.schedule) {
+    move(fault.at);
+    move(fault.until);
+  }
+  std::erase_if(*scenario.schedule, [](const Fault& fault) { return fault.until <= fault.at; });
+  return scenario;
+}
+
 Scenario without_idle_sessions(Scenario scenario) {
   if (!has_requests(scenario)) scenario.workload.sessions = renumber(*scenario.plan, &Call::session, scenario.workload.sessions);
   return scenario;
@@ -207,6 +220,26 @@ Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes, std::size_t group)
 std::span<const ChanceFault> chance_faults() {
   static const std::vector<ChanceFault> kAll = listed_chance_faults();
   return kAll;
+}
+
+std::vector<std::string> message_rates(const Scenario& scenario) {
+  const Faults& faults = scenario.faults;
+  std::vector<std::string> kinds;
+  if (faults.loss > 0) kinds.emplace_back(name_of(Fault::Kind::loss));
+  if (faults.duplication > 0 || faults.old_duplicates != 0) kinds.emplace_back(name_of(Fault::Kind::duplication));
+  if (faults.reordering > 0) kinds.emplace_back(name_of(Fault::Kind::reordering));
+  return kinds;
+}
+
+Scenario with_message_faults(Scenario scenario, const std::vector<Fault>& listed) {
+  Faults& faults = scenario.faults;
+  faults.loss = faults.duplication = faults.reordering = 0;
+  faults.old_duplicates = 0;
+  std::vector<Fault>& schedule = *scenario.schedule;
+  std::erase_if(schedule, std::mem_fn(&Fault::is_message_fault));
+  schedule.insert(schedule.end(), listed.begin(), listed.end());
+  std::ranges::stable_sort(schedule, {}, &Fault::at);
+  return scenario;
 }
 
 std::vector<Calmer> calmer_forms(const Scenario& scenario) {

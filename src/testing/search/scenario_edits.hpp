@@ -42,6 +42,8 @@ struct Around {
 /// Limits the gaps between consecutive times of moments_of() to `gap_max`. Only gaps that begin in [from, to] are shortened. The order of
 /// events is preserved.
 [[nodiscard]] Scenario with_shorter_gaps(Scenario scenario, Time gap_max, Time from, Time to);
+/// Adds `shift`, which may be negative, to all times from `from` on.
+[[nodiscard]] Scenario shifted_from(Scenario scenario, Time from, Time shift);
 
 /// Removes the sessions that have no operations, and renumbers the others from 0.
 [[nodiscard]] Scenario without_idle_sessions(Scenario scenario);
@@ -60,6 +62,11 @@ struct ChanceFault {
   std::string_view kind = name;  ///< the name used in configurations
 };
 [[nodiscard]] std::span<const ChanceFault> chance_faults();
+
+/// Returns the kinds of fault that hit the scenario's messages at random, such as "loss".
+[[nodiscard]] std::vector<std::string> message_rates(const Scenario& scenario);
+/// Replaces these rates and the scenario's message faults by `listed`, which comes from RunRecord::message_faults.
+[[nodiscard]] Scenario with_message_faults(Scenario scenario, const std::vector<Fault>& listed);
 
 /// A simplified copy of a scenario: either one ChanceFault is disabled, or one of the server file's `choices` is reset to its first value.
 struct Calmer {

@@ -20,6 +20,7 @@
 #include <initializer_list>
 #include <set>
 
+#include "checker/support/listed.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/testing/search/fewer_rounds.hpp"
 #include "src/testing/search/file_text.hpp"
@@ -40,8 +41,8 @@ bool any_changes(Shrinker& shrinker, std::initializer_list<bool (*)(Shrinker&)> 
 
 bool shrink_one_round(Shrinker& shrinker) {
   using namespace passes;
-  return any_changes(shrinker, {without_closing_checks, focus, fewer_held_threads, fewer_faults, calmer, plainer_world, focus,
-                                without_final_reads, less_idle_time, fewer_other_calls, cut}) ||
+  return any_changes(shrinker, {without_closing_checks, focus, fewer_held_threads, fewer_faults, calmer, listed_messages, plainer_world,
+                                focus, without_final_reads, less_idle_time, fewer_other_calls, cut}) ||
          fewer_calls(shrinker) || any_changes(shrinker, {fewer_steps, fewer_sessions_and_keys, shorter_gaps, fewer_nodes, shorter_faults});
 }
 
@@ -126,6 +127,13 @@ std::string Shrunk::needed_text() const {
   return joined(sentences, " ");
 }
 
+std::string Shrunk::rates_text() const {
+  const std::vector<std::string> rates = message_rates(smallest);
+  if (rates.empty()) return "";
+  return "The smallest run still has random " + listed(rates) + ", because " +
+         (has_tried_to_list ? "no list of single messages reproduced the failure." : "shrinking did not get to list the single messages.");
+}
+
 Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, ShrinkOptions options) {
   const std::unique_ptr<KeptSnapshots> snapshots = subject.snapshots(2);  // a try with fewer nodes needs another start than the best run
   options.site.snapshots = snapshots.get();
@@ -138,7 +146,7 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, S
   Shrinker shrinker(subject, drawn.scenario, std::move(drawn.trial), options, budget);
 
   budget.begin_phase(0.8);  // the rest is for naming the faults of a run that could not be finished
-  const bool smaller = keeps_calls ? passes::fewer_faults(shrinker) : passes::pin_and_cut(shrinker);
+  const bool smaller = keeps_calls ? passes::fewer_faults(shrinker) : passes::explanation_alone(shrinker) || passes::pin_and_cut(shrinker);
   shrunk.repeats = smaller || shrinker.late() || shrinker.fails_again() || shrinker.late();
   if (shrunk.repeats && !smaller && !keeps_calls) passes::cut(shrinker);
   if (shrunk.repeats) passes::fewer_held_threads(shrinker);
@@ -149,6 +157,7 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, S
   // Even an unfinished run should end at its failure.
   if (shrunk.repeats && !keeps_calls && !passes::end_at_violation(shrinker) && late && passes::without_final_reads(shrinker))
     passes::end_at_violation(shrinker);
+  if (shrunk.repeats && !keeps_calls) passes::single_messages(shrinker);
   while (shrunk.repeats && (name_kinds(shrinker, shrunk) || name_faults(shrinker, shrunk))) {
   }
   if (shrunk.repeats && options.runs_max > 0 && !shrunk.untested_kinds.empty()) {  // a report needs the kinds, and there are few
@@ -164,6 +173,7 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, S
   if (options.site.stopped()) shrunk.unfinished = kShrinkInterrupted;
   if (!shrunk.repeats) shrunk.unfinished = "the failure did not reproduce";
   shrunk.smallest = shrinker.best();
+  shrunk.has_tried_to_list = shrinker.has_tried(with_message_faults(shrinker.best(), shrinker.record().message_faults));
   shrunk.tried = budget.tried();
   shrunk.why_slow = shrinker.why_slow();
   return shrunk;

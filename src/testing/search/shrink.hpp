@@ -29,7 +29,10 @@ struct Shrunk {
   std::vector<std::string> untested_kinds = {};              ///< the kinds of fault in `smallest` that may or may not be needed
   std::vector<Fault> needed_holds = {};                      ///< the needed thread pauses: removing any one makes `smallest` pass
   std::size_t scheduled_needed = 0, scheduled_untested = 0;  ///< how many of `needed` and `untested` are scheduled faults
+  bool has_tried_to_list = false;                            ///< true if `smallest` was run with message faults instead of its rates
 
+  /// Says why `smallest` still has rates of lost, duplicated or reordered messages. Empty if it has none.
+  [[nodiscard]] std::string rates_text() const;
   /// Describes `needed` and `untested` in a sentence or two.
   [[nodiscard]] std::string needed_text() const;
 };

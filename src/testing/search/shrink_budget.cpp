@@ -15,7 +15,12 @@ constexpr std::size_t kPatienceMin = 12, kPatienceMax = 40;  // tries without pr
 }  // namespace
 
 ShrinkBudget::ShrinkBudget(const ShrinkOptions& options, const RunRecord& whole)
-    : options_(options), whole_size_(size_of(whole)), counts_runs_(options.runs_max > 0), size_at_progress_(whole_size_) {}
+    : options_(options), whole_size_(size_of(whole).work), counts_runs_(options.runs_max > 0), size_at_progress_(whole_size_) {}
+
+ShrinkBudget::Size ShrinkBudget::size_of(const RunRecord& record) {
+  const std::size_t items = 1 + record.invoked.size() + record.schedule.size();
+  return {items - static_cast<std::size_t>(std::ranges::count_if(record.schedule, &Fault::is_message_fault)), items};
+}
 
 void ShrinkBudget::begin_phase(double share) {
   share_ = share;
@@ -26,12 +31,13 @@ void ShrinkBudget::announce(std::size_t calls, std::size_t faults) const {
   if (options_.watch) options_.watch({.calls = calls, .faults = faults, .tried = tried_, .budget_used = share_used()});
 }
 
-void ShrinkBudget::count(std::size_t size, Trial::Outcome outcome) {
+void ShrinkBudget::count(Size size, Trial::Outcome outcome) {
   ++tried_;
-  runs_ += std::max(kCheapestTry, static_cast<double>(size) / static_cast<double>(whole_size_));
-  const bool is_smaller_by_a_tenth = 10 * size <= 9 * size_at_progress_;
-  if (outcome != Trial::Outcome::fails || !is_smaller_by_a_tenth) return;
-  size_at_progress_ = size;
+  runs_ += std::max(kCheapestTry, static_cast<double>(size.work) / static_cast<double>(whole_size_));
+  const bool is_smaller_by_a_tenth = 10 * size.items <= 9 * size_at_progress_;
+  const bool has_listed_messages = size.items > size_at_progress_ && size.items > size.work;
+  if (outcome != Trial::Outcome::fails || !(is_smaller_by_a_tenth || has_listed_messages)) return;
+  size_at_progress_ = size.items;
   tried_at_progress_ = tried_;
 }
 

@@ -11,6 +11,11 @@ namespace clio::run {
 /// outlive this object.
 class ShrinkBudget {
  public:
+  struct Size {
+    std::size_t work = 0;   ///< operations and faults, without message faults, which cost nothing to run
+    std::size_t items = 0;  ///< all that shrinking can remove
+  };
+
   ShrinkBudget(const ShrinkOptions& options, const RunRecord& whole);
 
   /// Starts a new phase. The phase allows attempts until the fraction `share` of the total budget has been used.
@@ -19,8 +24,8 @@ class ShrinkBudget {
   void stop_counting_runs() { counts_runs_ = false, share_ = 1; }
   /// Reports progress before an attempt. The arguments are the numbers of operations and faults in the smallest failing run so far.
   void announce(std::size_t calls, std::size_t faults) const;
-  void count(std::size_t size, Trial::Outcome outcome);
-  [[nodiscard]] static std::size_t size_of(const RunRecord& record) { return 1 + record.invoked.size() + record.schedule.size(); }
+  void count(Size size, Trial::Outcome outcome);
+  [[nodiscard]] static Size size_of(const RunRecord& record);
 
   /// True if no further attempt may begin in this phase.
   [[nodiscard]] bool is_used_up() const;

@@ -9,6 +9,11 @@
 #include "src/testing/search/scenario_edits.hpp"
 
 namespace clio::run {
+namespace {
+
+constexpr std::size_t kEndsKeptMax = 16;  // operations of a scenario
+
+}  // namespace
 
 Shrinker::Shrinker(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options, ShrinkBudget& budget)
     : subject_(subject), options_(options), budget_(budget), wanted_(failing.finding) {
@@ -26,9 +31,10 @@ bool Shrinker::try_out(const Scenario& candidate) {
   if (candidate == best_ || late()) return false;
   const std::size_t fingerprint = fingerprint_of(candidate);
   if (refuted_.contains(fingerprint)) return false;
-  const Trial::Outcome outcome = run(candidate);
-  if (outcome != Trial::Outcome::fails) refuted_.emplace(fingerprint, outcome);
-  return outcome == Trial::Outcome::fails;
+  Attempt attempt = run(candidate);
+  if (attempt.outcome == Trial::Outcome::fails) return true;
+  refuted_.emplace(fingerprint, std::move(attempt));
+  return false;
 }
 
 bool Shrinker::try_change(const std::function<void(Scenario&)>& change) {
@@ -37,14 +43,21 @@ bool Shrinker::try_change(const std::function<void(Scenario&)>& change) {
   return try_out(candidate);
 }
 
-bool Shrinker::fails_again() { return run(best_) == Trial::Outcome::fails; }
+bool Shrinker::fails_again() { return run(best_).outcome == Trial::Outcome::fails; }
 
 bool Shrinker::is_known_to_pass(const Scenario& scenario) const {
   const auto known = refuted_.find(fingerprint_of(scenario));
-  return known != refuted_.end() && known->second == Trial::Outcome::passes;
+  return known != refuted_.end() && known->second.outcome == Trial::Outcome::passes;
 }
 
-Trial::Outcome Shrinker::run(const Scenario& candidate) {
+bool Shrinker::has_tried(const Scenario& scenario) const { return refuted_.contains(fingerprint_of(scenario)); }
+
+std::map<std::size_t, Time> Shrinker::ends_in(const Scenario& scenario) const {
+  const auto known = refuted_.find(fingerprint_of(scenario));
+  return known == refuted_.end() ? std::map<std::size_t, Time>() : known->second.ends;
+}
+
+Shrinker::Attempt Shrinker::run(const Scenario& candidate) {
   std::optional<TemporaryFolder> folder;
   Site site = options_.site;
   site.folder = subject_.traits().in_memory ? std::filesystem::path() : folder.emplace().path();
@@ -57,20 +70,24 @@ Trial::Outcome Shrinker::run(const Scenario& candidate) {
   for (const Warning& remark : record.remarks) {
     if (remark.code == kNoSnapshot) why_slow_ = remark.text;
   }
-  const std::size_t size = ShrinkBudget::size_of(record);
+  const ShrinkBudget::Size size = ShrinkBudget::size_of(record);
+  std::map<std::size_t, Time> ends;
+  for (const Invoked& one : record.invoked) {
+    if (one.place && one.outcome == "ok" && candidate.plan->size() <= kEndsKeptMax) ends.emplace(*one.place, one.ended);
+  }
   Trial trial = trial_of(subject_, std::move(record), wanted_, options_.check);
   budget_.count(size, trial.outcome);
-  if (site.stopped()) return Trial::Outcome::unknown;  // the signal may have hit the run
-  if (trial.outcome != Trial::Outcome::fails) return trial.outcome;
+  if (site.stopped()) return {};  // the signal may have hit the run
+  if (trial.outcome != Trial::Outcome::fails) return {trial.outcome, std::move(ends)};
   if (kept_call_) {
     const std::vector<Invoked>& all = trial.record.invoked;
     const auto same = std::find_if(
         all.begin(), all.end(), [this](const Invoked& one) { return one.call == kept_call_->call && one.outcome == kept_call_->outcome; });
-    if (same == all.end()) return Trial::Outcome::unknown;  // it fails, but perhaps for another reason
+    if (same == all.end()) return {};  // it fails, but perhaps for another reason
     trial.finding.calls = {static_cast<std::size_t>(same - all.begin())};
   }
   adopt(candidate, std::move(trial));
-  return Trial::Outcome::fails;
+  return {Trial::Outcome::fails};
 }
 
 void Shrinker::adopt(Scenario scenario, Trial failing) {

@@ -21,6 +21,8 @@ class Shrinker {
   /// Returns the finding in the run of best(). Its operations (`calls`) are sorted. If the finding has a time but names no operations,
   /// `calls` is set to the last operation that began by that time.
   [[nodiscard]] const Finding& finding() const { return failing_.finding; }
+  /// See Trial::explained.
+  [[nodiscard]] const std::vector<std::size_t>& explained() const { return failing_.explained; }
 
   /// Runs the candidate. If it reproduces the failure, it becomes best() and this function returns true. Returns false without running the
   /// candidate if it equals best(), if it has already been tried without failing, or if late() is true.
@@ -31,6 +33,9 @@ class Shrinker {
   [[nodiscard]] bool fails_again();
   /// True if a run of this scenario was checked and passed.
   [[nodiscard]] bool is_known_to_pass(const Scenario& scenario) const;
+  [[nodiscard]] bool has_tried(const Scenario& scenario) const;
+  /// Returns the successful planned operations of a scenario that was tried and did not fail: when each ended, by its place in the plan.
+  [[nodiscard]] std::map<std::size_t, Time> ends_in(const Scenario& scenario) const;
   /// Returns why the attempts could not resume from snapshots. Usually empty.
   [[nodiscard]] const std::string& why_slow() const { return why_slow_; }
 
@@ -38,7 +43,12 @@ class Shrinker {
   [[nodiscard]] bool late() const { return budget_.is_used_up(); }
 
  private:
-  [[nodiscard]] Trial::Outcome run(const Scenario& candidate);
+  struct Attempt {
+    Trial::Outcome outcome = Trial::Outcome::unknown;
+    std::map<std::size_t, Time> ends = {};  ///< see ends_in()
+  };
+
+  [[nodiscard]] Attempt run(const Scenario& candidate);
   void adopt(Scenario scenario, Trial failing);
 
   const Subject& subject_;
@@ -48,7 +58,7 @@ class Shrinker {
   std::optional<Invoked> kept_call_;  ///< the operation that the finding is about, if shrinking must preserve it (Finding::Keeps)
   Scenario best_;
   Trial failing_;
-  std::map<std::size_t, Trial::Outcome> refuted_;  ///< the scenarios that did not fail, by fingerprint
+  std::map<std::size_t, Attempt> refuted_;  ///< the scenarios that did not fail, by fingerprint
   std::string why_slow_;
 };
 

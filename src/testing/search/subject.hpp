@@ -165,7 +165,9 @@ class Subject {
     return run::node_name(node_at(node), scenario.roles);
   }
   [[nodiscard]] virtual std::string fault_text(const Scenario& scenario, const Fault& fault) const {
-    return fault_in_words(fault, scenario.roles);
+    const bool loses_power = fault.kind == Fault::Kind::crash && !fault.kill && !traits().in_memory && scenario.faults.forgets != 0;
+    const std::string text = fault_in_words(fault, scenario.roles);
+    return loses_power ? as_power_failure(text) : text;
   }
   /// Returns the possible numbers of nodes for each group (role) of the cluster, in ascending order. Empty if the numbers are fixed.
   [[nodiscard]] virtual std::vector<std::vector<std::size_t>> cluster_sizes() const { return {}; }

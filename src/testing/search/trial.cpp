@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "adapters/input/temporary.hpp"
+#include "checker/support/sort_and_unique.hpp"
 
 namespace clio::run {
 namespace {
@@ -61,7 +62,12 @@ Trial trial_of(const Subject& subject, RunRecord record, const Finding& wanted, 
     if (!wanted.anomalies.empty() && !(verdict.counterexample && is_one_of(*verdict.counterexample, wanted.anomalies))) return {};
     Finding finding = located_violation(subject, record, verdict);
     finding.anomalies = wanted.anomalies;
-    return {Trial::Outcome::fails, std::move(record), std::move(finding)};
+    std::vector<std::size_t> explained;
+    for (const OpId op : verdict.counterexample ? verdict.counterexample->shown : std::vector<OpId>()) {
+      if (const std::optional<std::size_t> place = subject.invocation_of(record, op)) explained.push_back(*place);
+    }
+    sort_and_unique(explained);
+    return {Trial::Outcome::fails, std::move(record), std::move(finding), std::move(explained)};
   } catch (const UserObjectError&) {  // the object's script does not take these operations
     return {};
   }

@@ -16,7 +16,8 @@ struct Trial {
   };
   Outcome outcome = Outcome::unknown;
   RunRecord record = {};
-  Finding finding = {};  ///< the finding as it appears in this run, if the outcome is `fails`
+  Finding finding = {};                     ///< the finding as it appears in this run, if the outcome is `fails`
+  std::vector<std::size_t> explained = {};  ///< those of the finding's calls that the violation's explanation names, sorted
 };
 
 /// Checks whether `record` reproduces `wanted`. If `wanted` is a violation, the run's history is checked with `options`.

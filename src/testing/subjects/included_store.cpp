@@ -121,6 +121,7 @@ RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) c
   worlds_.account_for(scenario, record.coverage);
   add_bound(record, reading().staleness);
   record.schedule = made.schedule;
+  record.message_faults = made.message_faults;
   record.healed_at = healed_at(made, config) + 1;
   record.findings = findings_of_store(made);
   return record;

@@ -28,12 +28,27 @@ class StoryOfRun : public testing::Test {
     add(ms, {{"event", "sent"}, {"from", from}, {"to", to}, {"number", number}, {"message", "9 bytes: ..."}, {"body", body}});
     add(ms + takes, {{"event", "delivered"}, {"from", from}, {"to", to}, {"number", number}});
   }
+  void lose(Time ms, int from, int to, const std::string& body) {
+    const std::size_t number = events_.size();
+    add(ms, {{"event", "sent"}, {"from", from}, {"to", to}, {"number", number}, {"message", "9 bytes: ..."}, {"body", body}});
+    add(ms, {{"event", "dropped"}, {"from", from}, {"to", to}, {"number", number}});
+  }
+  /// Returns "lost: BODY" or the like for each struck message, with "!" if the run passes without its fault.
+  std::vector<std::string> struck() {
+    const nlohmann::json marks = story();
+    std::vector<std::string> all;
+    for (const nlohmann::json& one : marks["struck"]) {
+      const std::string& body = trace_.bodies[trace_.messages.at(one["message"]).body];
+      all.push_back(one["how"].get<std::string>() + ": " + body + (one["needed"] == true ? "!" : ""));
+    }
+    return all;
+  }
   nlohmann::json story() {
     std::string text;
     for (const auto& [ms, event] : events_) text += event.dump() + "\n";
     const Judgement judgement = judge("h", load_bytes("h", history_), {.models = {&kLinearizable}});
     trace_ = read_trace(text, judgement.history()).value();
-    return nlohmann::json::parse(page_document(judgement, {.trace = trace_})).at("story");
+    return nlohmann::json::parse(page_document(judgement, {.trace = trace_, .message_faults = windows_})).at("story");
   }
   [[nodiscard]] std::string text_at(std::ptrdiff_t line) const {
     const nlohmann::json& event = std::next(events_.begin(), line - 1)->second;
@@ -52,6 +67,7 @@ class StoryOfRun : public testing::Test {
 {"process":1,"op":"read","key":"k0","value":[34],"call":900000,"return":910000}
 )";
   std::multimap<Time, nlohmann::json> events_;
+  std::vector<MessageWindow> windows_;
   Trace trace_;
 };
 
@@ -196,6 +212,50 @@ TEST_F(StoryOfRun, FindsNoHeartbeatsWhereClientsSetThePace) {
     send(ms + 1, 0, 1, "GET k0"), send(ms + 3, 1, 0, "34");
   }
   EXPECT_EQ(heartbeats(), (std::map<std::string, int>{{"34", 0}, {"GET k0", 0}}));
+}
+
+TEST_F(StoryOfRun, SaysThatARunPassesWithoutALossOnlyIfAReplaySparedJustThatMessage) {
+  lose(101, 0, 1, "first");
+  lose(201, 0, 2, "second");
+  lose(202, 0, 2, "third");
+  lose(301, 1, 2, "fourth");
+  lose(401, 2, 0, "in no window");
+  windows_ = {{.from = 0, .to = 1, .at = 100'000, .until = 110'000, .is_needed = true},
+              {.from = 0, .to = 2, .at = 200'000, .until = 210'000, .is_needed = true},
+              {.from = 1, .to = 2, .at = 300'000, .until = 310'000}};
+  EXPECT_EQ(struck(), (std::vector<std::string>{"lost: first!", "lost: second", "lost: third", "lost: fourth"}));
+  EXPECT_EQ(story()["struckOthers"], 1);
+}
+
+TEST_F(StoryOfRun, ShowsASlowMessageOnlyIfSomethingOvertookIt) {
+  for (const char* body : {"a", "b", "c"}) send(150, 2, 0, body);
+  send(200, 0, 1, "merely slow", 100);
+  send(400, 0, 1, "overtaken", 100);
+  send(410, 0, 1, "newer");
+  send(600, 0, 2, "crosses an election", 100);
+  log(650, 1, "won", true);
+  lose(950, 0, 1, "after the failure");
+  EXPECT_EQ(struck(), (std::vector<std::string>{"late: overtaken", "late: crosses an election"}));
+  EXPECT_EQ(text_at(story()["struck"][0]["nextLog"]), "won");
+}
+
+TEST_F(StoryOfRun, NoticesAnAcknowledgementBeforeAnyResponse) {
+  const nlohmann::json call{{"operation", 1}, {"session", 0}, {"request", 2}};
+  nlohmann::json invoked = call, completed = call;
+  invoked["event"] = "invoked";
+  add(100, invoked);
+  completed.update({{"event", "completed"}, {"node", 0}, {"answered", 109'000}});
+  add(110, completed);
+  send(101, 1, 0, "sent before n1 could know");
+  send(102, 0, 1, "replicate");
+  EXPECT_EQ(story()["unconfirmed"]["node"], 0);
+  send(104, 1, 0, "stored");
+  EXPECT_FALSE(story().contains("unconfirmed"));
+}
+
+TEST_F(StoryOfRun, ShowsWhereAMissingElementBelongs) {
+  log(1, 0, "ready");
+  EXPECT_EQ(story()["missing"]["text"], "[34, (35 is missing) ]");
 }
 
 TEST(NumberedLines, DisagreeOnlyAfterTheSameWordsAndNumber) {

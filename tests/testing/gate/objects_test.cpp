@@ -71,9 +71,8 @@ TEST_F(GateOfObjects, ShrinksTheOperationsOfAUsersObject) {
   subject()["server"] = kServer;
   ASSERT_EQ(gate(), 1) << said();
   const nlohmann::json plan = smallest_plan();
-  ASSERT_EQ(plan.size(), 2U) << plan;
+  ASSERT_EQ(plan.size(), 1U) << plan;  // a final read misses it
   EXPECT_EQ(plan[0]["request"]["op"], "put");
-  EXPECT_EQ(plan[1]["request"]["op"], "get");
   expect_replay();
 }
 

@@ -43,7 +43,7 @@ TEST_F(GateOfRoles, FailsAStoreThatNeedsAllVolumesWhateverIsCutOffInOtherRoles) 
 
 TEST_F(GateOfRoles, NamesNodesByTheirRolesFromTheReportToTheDebugger) {
   subject()["choose"] = {{"flaw", "hasty"}};
-  config_["seeds"]["from"] = 2;
+  config_["seeds"]["from"] = 4;
   ASSERT_EQ(gate(), 1) << said();
   EXPECT_NE(failure().cause.find("volume-"), std::string::npos) << said();
   const std::filesystem::path run = latest() / failure().folder;

@@ -18,7 +18,7 @@ TEST_F(GateOfServers, ShrinksALostWriteNamesItsFaultsAndReplaysItElsewhere) {
   EXPECT_EQ(found.operations_after, 2U);
   EXPECT_EQ(found.shrinking, "");
   ASSERT_EQ(found.needed_faults.size(), 2U) << said();
-  EXPECT_TRUE(found.needed_faults[0].starts_with("crash of n0 "));
+  EXPECT_TRUE(found.needed_faults[0].starts_with("power failure of n0 "));
   EXPECT_EQ(found.needed_faults[1], "disk");
   for (const std::string& report :
        {std::string("summary.md"), std::string("junit.xml"), std::string("results.sarif"), found.folder + "/report.html"})

@@ -42,7 +42,7 @@ TEST_F(TimelineOfFailure, TellsAPowerFailureFromAKill) {
   course_.has_power_failures = true;
   course_.faults = {crash_at(2 * run::kSecond), crash_at(3 * run::kSecond)};
   course_.faults.back().kill = true;
-  EXPECT_TRUE(timeline(stale_).at(1).ends_with("crash of n0 (power failure)"));
+  EXPECT_TRUE(timeline(stale_).at(1).ends_with("power failure of n0"));
   EXPECT_FALSE(timeline(stale_).at(2).ends_with("(power failure)"));
 }
 

@@ -2,6 +2,8 @@
 #include "src/analysis/report/html/story.hpp"
 
 #include <algorithm>
+#include <array>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
@@ -32,8 +34,9 @@ class StoryTeller {
 
   [[nodiscard]] StoryJson json() const {
     std::vector<StoryFailure> failures = extras_.outcome ? failures_of_test() : failures_of_servers();
-    StoryJson story{{"usualDelay", usual_delay()}};
-    for (const char* list : {"failures", "carriers", "answers", "turns", "before", "disagreements"}) story[list] = StoryJson::array();
+    StoryJson story{{"usualDelay", usual_delay(trace_)}};
+    for (const char* list : {"failures", "carriers", "answers", "turns", "before", "disagreements", "struck"})
+      story[list] = StoryJson::array();
     if (!failures.empty()) lead_to(failures.front(), story);
     for (const StoryFailure& one : failures) {
       story["failures"].push_back(
@@ -142,11 +145,14 @@ class StoryTeller {
       if (is_loss && note.at < failure.showed_at) story["before"].push_back(note.line);
     }
     OpId missed = kNoOp;  // the blamed update, or else the last acknowledged one
+    std::vector<std::size_t> carriers;
     if (failure.counterexample != nullptr) {
       const FollowedValues followed = follow_values(history_, *failure.counterexample, trace_);
       if (!followed.remark.empty()) failure.text += " " + followed.remark;
-      for (const FollowedValues::Carrier& one : followed.carriers)
+      for (const FollowedValues::Carrier& one : followed.carriers) {
         story["carriers"].push_back({{"line", one.line}, {"value", one.value}, {"offset", one.offset}, {"excerpt", one.excerpt}});
+        carriers.push_back(one.line);
+      }
       for (const OpId update : followed.updates) {
         if (std::count(failure.operations.begin(), failure.operations.end(), update) == 0) failure.operations.push_back(update);
       }
@@ -159,6 +165,11 @@ class StoryTeller {
     } else if (failure.row_at) {
       story["turns"] = turns_around(failure.showed_at, failure.showed_at);
     }
+    add_struck_messages(failure.showed_at, carriers, story);
+    if (const std::optional<Trace::Reply> reply = missed == kNoOp ? std::nullopt : reply_to(missed);
+        reply && is_unconfirmed(*reply, missed))
+      story["unconfirmed"] = {{"operation", missed}, {"node", reply->node}};
+    if (missed != kNoOp && failure.wrong_read != kNoOp) story["missing"] = place_of_missing(missed, failure.wrong_read);
     for (std::size_t i = 0; i < std::min(failure.operations.size(), kAnswersMax); ++i) {
       const std::optional<Trace::Reply> reply = reply_to(failure.operations[i]);
       if (!reply) continue;
@@ -255,15 +266,53 @@ class StoryTeller {
     return lines;
   }
 
-  /// The lower quartile, because faults may delay most messages. 0 if none has arrived.
-  [[nodiscard]] double usual_delay() const {
-    std::vector<double> delays;
-    for (const Trace::Message& message : trace_.messages) {
-      if (!message.lost && message.arrived != kNever)
-        delays.push_back(static_cast<double>(message.arrived) - static_cast<double>(message.sent));
+  void add_struck_messages(Time failed_at, const std::vector<std::size_t>& carriers, StoryJson& story) const {
+    constexpr std::array kWords{"lost", "repeated", "late"};
+    const StruckMessages struck = struck_messages(trace_, failed_at, extras_.message_faults, carriers);
+    for (const StruckMessage& one : struck.shown) {
+      story["struck"].push_back({{"message", one.message},
+                                 {"how", kWords.at(static_cast<std::size_t>(one.how))},
+                                 {"needed", one.is_needed},
+                                 {"nextLog", one.next_log ? trace_.notes[*one.next_log].line : 0}});
     }
-    std::sort(delays.begin(), delays.end());
-    return delays.empty() ? 0 : delays[delays.size() / 4];
+    story["struckOthers"] = struck.others;
+  }
+
+  /// True if no message that reached the node before its reply can be a response to what it sent since the call.
+  [[nodiscard]] bool is_unconfirmed(const Trace::Reply& reply, OpId update) const {
+    std::map<std::uint32_t, Time> first_heard;  // by peer
+    for (const Trace::Message& message : trace_.messages) {
+      if (message.sent < history_.call(update) || message.lost || message.is_handshake || message.arrived > reply.at) continue;
+      if (message.from == reply.node) {
+        Time& heard = first_heard.try_emplace(message.to, message.arrived).first->second;
+        heard = std::min(heard, message.arrived);
+      }
+      const auto heard = first_heard.find(message.from);
+      if (message.to == reply.node && heard != first_heard.end() && heard->second <= message.sent) return false;
+    }
+    return true;
+  }
+
+  /// Where the element of `update` belongs in the list that `read` returned without it: after those that were appended earlier.
+  [[nodiscard]] StoryJson place_of_missing(OpId update, OpId read) const {
+    const Value element = history_.value_at(history_.value(update)), found = history_.value_at(history_.value(read));
+    const Value::Array* const list = found.as_array();
+    if (history_.kind(update) != Kind::append || list == nullptr || std::count(list->begin(), list->end(), element) > 0) return nullptr;
+    std::set<Value> earlier;
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      const OpId op = id_at<OpId>(i);
+      if (history_.kind(op) == Kind::append && history_.key(op) == history_.key(update) && history_.call(op) < history_.call(update))
+        earlier.insert(history_.value_at(history_.value(op)));
+    }
+    const auto last = std::find_if(list->rbegin(), list->rend(), [&](const Value& one) { return earlier.contains(one); });
+    constexpr std::ptrdiff_t kAround = 3;
+    const auto place = last.base();
+    const auto first = place - std::min(kAround, place - list->begin()), end = place + std::min(kAround, list->end() - place);
+    std::string text = first == list->begin() ? "[" : "[…,";
+    for (auto one = first; one != place; ++one) text += one->to_json() + ",";
+    text += " (" + element.to_json() + " is missing) ";
+    for (auto one = place; one != end; ++one) text += "," + one->to_json();
+    return {{"operation", read}, {"text", text + (end == list->end() ? "]" : ",…]")}};
   }
 
   const History& history_;

@@ -276,7 +276,8 @@ class Reader {
       if (first) first.key() = link, links_.insert(std::move(first));
       return;
     }
-    if (event.what == "sent") {
+    const bool is_copy_from_start = event.what == "delivered" && !event.label.empty() && !links_.contains(link);
+    if (event.what == "sent" || is_copy_from_start) {
       const std::string label = event.label.empty() ? label_of_older_message(event.text) : event.label;
       const bool is_traffic = !trace_.named && !label.empty();
       trace_.of_servers = trace_.of_servers || is_traffic || event.text == "connect";
@@ -286,7 +287,7 @@ class Reader {
                                  .text = intern(has_bytes ? label : event.text), .body = body(event), .line = line_,
                                  .is_binary = !event.hex.empty(), .is_handshake = !trace_.named && (event.text == "connect" || event.text == "accept" || event.text == "close")});
       ++under_way_;
-      return;
+      if (!is_copy_from_start) return;
     }
     const auto known = links_.find(link);
     if (known == links_.end()) return;  // sent before the trace begins, or in a gap
@@ -299,6 +300,7 @@ class Reader {
     }
     if (row->arrived != kNever && !row->lost) {  // a second copy
       Trace::Message copy = *row;
+      if (row->line == row->arrival_line) copy.sent = at, copy.line = line_;  // the original is older than the trace
       copy.arrived = at, copy.arrival_line = line_;
       trace_.messages.push_back(copy);
       return;

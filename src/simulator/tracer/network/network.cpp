@@ -20,6 +20,7 @@ class SimulatedNetwork final : public Network {
       return fate;
     };
     if (!wire_.arrived) wire_.arrived = [](const Packet&, const Fate&) {};
+    wire_.old_datagrams.select_with(options.repeats_old);
     if (!wire_.stays) wire_.stays = [](const Packet&) {};
   }
 

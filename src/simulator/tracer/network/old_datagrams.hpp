@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <utility>
@@ -20,6 +21,9 @@ class OldDatagrams {
  public:
   explicit OldDatagrams(Agenda& agenda) : agenda_(agenda) {}
 
+  /// See Options::repeats_old.
+  void select_with(std::function<bool(HostId, HostId, std::uint32_t)> selects) { selects_ = std::move(selects); }
+
   /// Remembers a datagram. Calling `deliver` later delivers a duplicate of it.
   void remember(HostId from, HostId to, std::function<void()> deliver) {
     std::vector<std::function<void()>>& kept = links_[{from, to}].kept;
@@ -37,7 +41,10 @@ class OldDatagrams {
     const auto back = links_.find({to, from});
     if (back == links_.end() || back->second.repeats_left == 0) return;
     --back->second.repeats_left;
-    for (const std::function<void()>& deliver : back->second.old) agenda_.at(agenda_.now(), deliver);
+    std::uint32_t nth = 0;
+    for (const std::function<void()>& deliver : back->second.old) {
+      if (!selects_ || selects_(to, from, ++nth)) agenda_.at(agenda_.now(), deliver);
+    }
   }
 
  private:
@@ -49,6 +56,7 @@ class OldDatagrams {
   };
 
   Agenda& agenda_;
+  std::function<bool(HostId, HostId, std::uint32_t)> selects_;
   std::map<std::pair<HostId, HostId>, Link> links_;  ///< by sender and receiver
 };
 

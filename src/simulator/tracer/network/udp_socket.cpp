@@ -30,8 +30,9 @@ void carry_datagram(Wire& wire, const Packet& packet, const std::function<void(s
     Packet copy = packet;
     copy.bytes = datagram->bytes;
     wire.kept.arrive(nullptr, copy, [&wire, copy, fate, arrive, datagram] {
-      datagram->has_arrived = datagram->has_arrived || datagram->epoch == wire.epoch_of(copy);
       Fate outcome = fate;
+      outcome.is_copy = datagram->has_arrived;
+      datagram->has_arrived = datagram->has_arrived || datagram->epoch == wire.epoch_of(copy);
       outcome.lost = !datagram->has_arrived;
       wire.arrived(copy, outcome);
       if (outcome.lost) return false;

@@ -55,7 +55,8 @@ std::string Kernel::lasting_change() const {
 std::string Kernel::obstacle() const {
   if (std::string change = lasting_change(); !change.empty()) return change;
   const std::string folder = snapshot_ ? snapshot_->files().lost_folder() : "";
-  return folder.empty() ? why_not_frozen_ : "a program removes or renames a directory that was created during the cluster start";
+  return folder.empty() ? why_not_frozen_
+                        : "a program removes or renames the directory " + folder + ", which was created during the cluster start";
 }
 
 void Kernel::reseed(std::uint64_t seed) {

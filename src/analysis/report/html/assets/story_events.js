@@ -9,6 +9,7 @@ const FOLD_FROM = 30,
   FOLD_KEEPS_FIRST = 4,
   FOLD_KEEPS_LAST = 10; // usual events in a row
 const ANSWER_MAX = 30;
+const MESSAGE_FAULTS = ["loss", "duplication", "reordering"];
 
 /** A log line without the time at its start. Of a line in JSON, the message comes first. */
 function logGist(line) {
@@ -68,6 +69,15 @@ class Story {
     this.followStates();
     this.joinCallsAndAnswers();
     if (this.trace.comparedWith) this.foldUsual();
+  }
+
+  /** Shows or hides the marks of the places where the failure's values appear. */
+  showCarriers(isShown) {
+    for (const carrier of this.marks.carriers.toReversed()) {
+      const event = this.byLine.get(carrier.line);
+      (event.message ?? event).carrier = isShown ? carrier : undefined;
+      delete event.said;
+    }
   }
 
   /** "3.642 s", with enough digits to tell when a message is sent from when it arrives. */
@@ -154,6 +164,7 @@ class Story {
     this.rounds = [];
     this.otherFaults = []; // those that no node's state shows
     for (const { from, until, label, because, kind, nodes, round, line, endLine } of faults) {
+      if (MESSAGE_FAULTS.includes(kind) && this.trace.ofServers) continue; // their messages have rows
       const why = because && `, ${because}`,
         name = label + why,
         columns = nodes.map((node) => node + 1);
@@ -184,6 +195,7 @@ class Story {
   addMessages() {
     const { texts, bodies, named } = this.trace,
       late = Math.max(this.millisecond, LATE * this.marks.usualDelay);
+    const sentAt = new Set(); // lines of the trace
     this.messages = rowsOf(this.trace, "messages");
     for (const message of this.messages) {
       const { from, to, sent, arrived, because, text, body } = message;
@@ -197,9 +209,11 @@ class Story {
         body: bodies[body],
         typed: named,
       });
+      const isCopy = sentAt.has(message.line);
+      sentAt.add(message.line);
       message.late = !message.lost && isFinite(message.arrived) && message.arrived - message.sent > late;
       message.event = this.add({ kind: "message", column: message.from, at: message.sent, line: message.line, message });
-      if (message.late || message.senderRestart || message.receiverRestart)
+      if (message.late || isCopy || message.senderRestart || message.receiverRestart)
         message.event = this.add({
           kind: "message",
           column: message.to,
@@ -285,6 +299,8 @@ class Story {
   }
 
   foldUsual() {
+    const seen = new Set(),
+      isRepeated = ({ column, raw }) => seen.size === seen.add(`${column} ${raw.replace(/\w*\d\w*/g, "#")}`).size;
     let stretch = [];
     const end = () => {
       const folded = stretch.length >= FOLD_FROM ? stretch.slice(FOLD_KEEPS_FIRST, -FOLD_KEEPS_LAST) : [];
@@ -294,8 +310,8 @@ class Story {
     };
     for (const event of this.events) {
       if (event.silent || event.kind === "message") continue;
-      if ((event.kind === "log" || event.kind === "operation") && !event.marked && !event.unusual && !event.leads && !event.carrier)
-        stretch.push(event);
+      const isUsual = event.kind === "operation" || (event.kind === "log" && isRepeated(event));
+      if (isUsual && !event.marked && !event.unusual && !event.leads && !event.staysOpen) stretch.push(event);
       else end();
     }
     end();
@@ -348,8 +364,8 @@ class Story {
             : shown(event.text));
   }
 
-  /** A long answer loses its middle, unless the failure is about it. */
-  operationText({ op, ends, marked }, answerMax = marked ? Infinity : ANSWER_MAX) {
+  /** A long answer loses its middle, unless the failure is about it. If an element is missing, only that place remains. */
+  operationText({ op, ends, marked, gap }, answerMax = marked && !gap ? Infinity : ANSWER_MAX) {
     const { history } = this,
       outcome = history.outcome[op],
       nodes = this.nodesOf.get(op)?.map((column) => this.columns[column]);
@@ -357,6 +373,7 @@ class Story {
     if (!ends) return `${asked} … ${outcome === "u" ? "no response" : ""}`.trimEnd();
     const hasValue = outcome === "o" && !history.transactional && "RQO".includes(history.kind[op]);
     const answer = hasValue ? history.valueText(history.value[op]) : history.outcomeWord(op);
+    if (gap && answer.length > answerMax) return `${asked} → ${shown(gap)}`;
     return `${asked} → ${answer.length <= answerMax ? answer : `${answer.slice(0, answerMax / 3).replace(/,\d*$/, ",")}…${answer.slice(-answerMax / 2).replace(/^\d*,/, ",")}`}`;
   }
 

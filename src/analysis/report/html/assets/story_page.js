@@ -48,14 +48,14 @@ class StoryPage {
 
   toolbar() {
     const { rows, story } = this;
-    const toggle = (name, text, title) =>
+    const toggle = (name, text, title, apply = (checked) => (rows.shows[name] = checked)) =>
       h(
         "label",
         { title },
         h("input", {
           type: "checkbox",
           name,
-          onchange: ({ target }) => (this.show("story"), rows.change(() => (rows.shows[name] = target.checked))),
+          onchange: ({ target }) => (this.show("story"), rows.change(() => apply(target.checked))),
         }),
         " ",
         text,
@@ -87,6 +87,10 @@ class StoryPage {
       toggle("messages", "all messages", "Show every message, including heartbeats"),
       story.heartbeats > 0 &&
         toggle("heartbeats", `with ${grouped(story.heartbeats)} heartbeats`, "Include heartbeats in the folded messages after each row"),
+      story.marks.carriers.length > 0 &&
+        toggle("carriers", "follow the value", "Mark the messages and log lines that seem to contain the failure's values", (checked) =>
+          story.showCarriers(checked),
+        ),
       h("label", { class: "find" }, this.search),
       this.counted,
       this.only,

@@ -38,7 +38,7 @@ class StoryRows {
         if (quiet && !shows.heartbeats && !isShown) continue;
         last.messages++;
         if (isShown || last.event.showsMessages) rows.push({ event, messages: 0 });
-      } else if (!event.fold || event.fold.open || event.found) {
+      } else if (!event.fold || event.fold.open || event.found || event.carrier) {
         rows.push((last = { event, messages: 0 }));
       } else if (event.fold !== lastFold) {
         rows.push((last = { event: (lastFold = event.fold), messages: 0 }));

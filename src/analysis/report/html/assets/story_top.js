@@ -14,10 +14,11 @@ function capitalised(text) {
 function markFailures(story) {
   const { history, marks, byLine } = story,
     callOf = (op) => story.calls[history.unit[op]];
-  for (const carrier of marks.carriers) {
-    const event = byLine.get(carrier.line);
-    (event.message ?? event).carrier ??= carrier;
+  for (const { message, nextLog } of marks.struck) {
+    story.messages[message].unfolded = true;
+    if (nextLog) byLine.get(nextLog).staysOpen = true;
   }
+  if (marks.missing) callOf(marks.missing.operation).answer.gap = marks.missing.text;
   for (const known of marks.answers) callOf(known.operation).answer.known = known;
   for (const line of marks.disagreements.flatMap(({ lines }) => lines)) Object.assign(byLine.get(line), { marked: true, disagrees: true });
   return marks.failures.map(({ title, text, more, operations, lines, at }) => {
@@ -126,6 +127,49 @@ function causeLinks(page) {
   );
 }
 
+/** The messages that faults have lost, repeated or delivered late, each with the line that its receiver logged next. */
+function struckMessages(page) {
+  const { story } = page,
+    { struck, struckOthers } = story.marks;
+  const item = ({ message: place, how, needed, nextLog }) => {
+    const message = story.messages[place],
+      sent = message.line === message.arrivalLine ? "before the run" : `at ${story.time(message.sent)}`,
+      fate = how === "lost" ? "lost" : `${how}, sent ${sent}`,
+      words = [story.linkOf(message), `(${[fate, ...story.crossingsOf(message)].join("; ")})`, messageGist(message)];
+    return h(
+      "li",
+      {},
+      eventLink(page, message.event, words.join(" ")),
+      needed && h("b", {}, " The run passes without this fault."),
+      nextLog > 0 && h("div", {}, h("span", { class: "sub" }, "logged next: "), eventLink(page, story.byLine.get(nextLog))),
+    );
+  };
+  const others = struckOthers > 0 && ` (and ${grouped(struckOthers)} more)`;
+  return (
+    struck.length > 0 &&
+    h(
+      "div",
+      { class: "story-struck" },
+      h("span", { class: "sub" }, "Lost, repeated or late messages", others, ":"),
+      h("ul", {}, struck.map(item)),
+    )
+  );
+}
+
+function unconfirmedUpdate(page) {
+  const { marks, calls, history, columns } = page.story,
+    { operation, node } = marks.unconfirmed ?? {};
+  return (
+    marks.unconfirmed &&
+    h(
+      "p",
+      { class: "story-links story-unconfirmed" },
+      `${columns[node + 1]} acknowledged this update before any other node had responded:`,
+      eventLink(page, calls[history.unit[operation]].answer),
+    )
+  );
+}
+
 function storyTop(page) {
   const { document: data, failures } = page,
     [first, ...others] = failures,
@@ -155,6 +199,8 @@ function storyTop(page) {
         { class: "story-links" },
         toldApart(links.map((event) => page.story.textOf(event))).map((text, i) => eventLink(page, links[i], text)),
       ),
+    unconfirmedUpdate(page),
+    struckMessages(page),
     causeLinks(page),
     disagreeingLines(page),
     first?.more && h("details", {}, h("summary", {}, "More"), h("pre", { class: "body" }, readableText(first.more))),
