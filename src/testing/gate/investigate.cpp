@@ -366,7 +366,7 @@ class Investigation {
     if (counterexample != nullptr) {
       failed_at = trace->from;
       for (const OpId op : counterexample->operations) failed_at = std::max(failed_at, small_history_->status(op) == Status::unknown ? small_history_->call(op) : small_history_->response(op));
-      for (const FollowedValues::Carrier& carrier : follow_values(*small_history_, *counterexample, *trace).carriers) carriers.push_back(carrier.line);
+      carriers = likely_carriers(*small_history_, follow_values(*small_history_, *counterexample, *trace), *trace);
     }
     add_messages(course_, *trace, struck_messages(*trace, failed_at, message_windows_, carriers));
   }

@@ -20,6 +20,7 @@
 #include "src/testing/gate/known_entries.hpp"
 #include "src/testing/gate/known_match.hpp"
 #include "src/testing/search/kind_trials.hpp"
+#include "src/testing/search/scenario_edits.hpp"
 #include "src/testing/search/second_run.hpp"
 
 namespace clio::gate {
@@ -189,11 +190,14 @@ std::vector<ProposedEntry> KnownAdvice::by_faults(const KeptRun& kept, const Sam
   }
   if (all.empty()) return {{{.as = {first.symptom.kind}}, first.seed, note_on_breadth(first.symptom.finding)}};
   const std::uint64_t runs = samples.kept.size() + samples.dropped;
+  const char* const without_faults_text = message_rates(one.runs->draw(first.seed)).empty()
+                                              ? " that also occurs without faults"
+                                              : " that needs no fault except lost, duplicated or reordered messages";
   for (std::size_t i = 0; i < all.size(); ++i) {
     all[i].note = "this entry matches " + std::to_string(matched[i]) + " of " + counted(tried, "affected run") +
                   (tried < runs ? " that were tried" : "") +
                   (i == 0 ? ", and any other " + anomaly_in_words(first.symptom.kind) +
-                                (all[i].entry.by.empty() ? " that also occurs without faults" : " that needs the same faults")
+                                (all[i].entry.by.empty() ? without_faults_text : " that needs the same faults")
                           : "; it lists different faults than the first entry, so it may describe a different bug");
   }
   return all;

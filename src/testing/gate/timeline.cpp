@@ -70,10 +70,7 @@ std::string fault_text(const run::Fault& fault, const Course& course) {
 /// All faults if there are few, or else those that overlap the operations, if these are few.
 void add_faults(std::vector<TimelineRow>& rows, const Course& course) {
   std::vector<run::Fault> faults = course.faults;
-  const auto is_between_nodes = [](const run::Fault& fault) {
-    return fault.is_message_fault() && !fault.nodes.empty() && !fault.side.empty();
-  };
-  if (!course.messages.empty()) std::erase_if(faults, is_between_nodes);
+  std::erase_if(faults, [&](const run::Fault& fault) { return std::ranges::count(course.shown_by_messages, fault) > 0; });
   if (faults.size() > kFaultsShown && !rows.empty()) {
     const run::Time begin = std::ranges::min(rows, {}, &TimelineRow::begin).begin, end = std::ranges::max(rows, {}, &TimelineRow::end).end;
     std::erase_if(faults, [&](const run::Fault& fault) { return fault.at > end || std::max(fault.at, fault.until) < begin; });
@@ -85,6 +82,19 @@ void add_faults(std::vector<TimelineRow>& rows, const Course& course) {
     return;
   }
   for (const run::Fault& fault : faults) rows.push_back({fault.at, fault.is_instant() ? fault.at : fault.until, fault_text(fault, course)});
+}
+
+std::optional<MessageWindow> window_of(const run::Fault& fault) {
+  using How = StruckMessage::How;
+  if (!fault.is_message_fault() || fault.nodes.empty() || fault.side.empty()) return std::nullopt;
+  MessageWindow window{.from = static_cast<std::uint32_t>(index(fault.node())),
+                       .to = static_cast<std::uint32_t>(index(fault.receiver())),
+                       .at = fault.at,
+                       .until = fault.until,
+                       .is_of_arrival = fault.repeats_old_datagrams()};
+  if (fault.kind == run::Fault::Kind::duplication) window.how = How::repeated;
+  if (fault.kind == run::Fault::Kind::reordering) window.how = How::late;
+  return window;
 }
 
 std::string gist_of(std::string text) {
@@ -99,13 +109,10 @@ std::string gist_of(std::string text) {
 std::vector<MessageWindow> message_windows(const run::Shrunk& shrunk, const run::Subject& subject) {
   std::vector<MessageWindow> windows;
   for (const run::Fault& fault : *shrunk.smallest.schedule) {
-    if (!fault.is_message_fault() || fault.nodes.empty() || fault.side.empty()) continue;
-    windows.push_back({.from = static_cast<std::uint32_t>(index(fault.node())),
-                       .to = static_cast<std::uint32_t>(index(fault.receiver())),
-                       .at = fault.at,
-                       .until = fault.until,
-                       .is_of_arrival = fault.repeats_old_datagrams(),
-                       .is_needed = std::ranges::count(shrunk.needed, subject.fault_text(shrunk.smallest, fault)) > 0});
+    std::optional<MessageWindow> window = window_of(fault);
+    if (!window) continue;
+    window->is_needed = std::ranges::count(shrunk.needed, subject.fault_text(shrunk.smallest, fault)) > 0;
+    windows.push_back(*window);
   }
   return windows;
 }
@@ -130,6 +137,11 @@ void add_messages(Course& course, const Trace& trace, const StruckMessages& stru
     course.messages.push_back({time(note.at), trace.nodes[note.node] + " logs: " + gist_of(trace.texts[note.text])});
   }
   course.other_messages = struck.others;
+  for (const run::Fault& fault : course.faults) {
+    const std::optional<MessageWindow> window = window_of(fault);
+    if (window && std::ranges::any_of(struck.shown, [&](const StruckMessage& one) { return is_hit_by(*window, trace, one); }))
+      course.shown_by_messages.push_back(fault);
+  }
 }
 
 std::vector<std::string> timeline_of(const History& history, std::span<const OpId> operations, const Course& course,
@@ -160,7 +172,8 @@ std::vector<std::string> timeline_of(const History& history, std::span<const OpI
     lines.push_back(line.erase(line.find_last_not_of(' ') + 1));
   }
   if (!course.messages.empty() && course.other_messages > 0)
-    lines.push_back("(lost, repeated or late messages that are not shown: " + std::to_string(course.other_messages) + ")");
+    lines.push_back("(the report page has " + std::to_string(course.other_messages) + " more lost, repeated or late message" +
+                    (course.other_messages == 1 ? ")" : "s)"));
   return lines;
 }
 

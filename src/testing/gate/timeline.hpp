@@ -24,12 +24,13 @@ struct Course {
   run::Roles roles = {};
   bool has_power_failures = false;  ///< if true, a crash is a power failure, unless Fault::kill marks it as a plain process kill
   std::vector<MessageNote> messages = {};
-  std::size_t other_messages = 0;  ///< the struck messages that `messages` omits
+  std::vector<run::Fault> shown_by_messages = {};  ///< the message faults whose effect is in `messages`
+  std::size_t other_messages = 0;                  ///< the struck messages that `messages` omits
 };
 
 /// Returns the message faults of the smallest run that hit messages between nodes.
 [[nodiscard]] std::vector<MessageWindow> message_windows(const run::Shrunk& shrunk, const run::Subject& subject);
-/// Fills in Course::messages and Course::other_messages.
+/// Fills in Course::messages and the members after it.
 void add_messages(Course& course, const Trace& trace, const StruckMessages& struck);
 
 /// Returns a timeline with one line per operation: its times, its client, the nodes that responded, and its line number in `file`. The

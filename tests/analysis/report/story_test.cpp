@@ -227,6 +227,12 @@ TEST_F(StoryOfRun, SaysThatARunPassesWithoutALossOnlyIfAReplaySparedJustThatMess
   EXPECT_EQ(story()["struckOthers"], 1);
 }
 
+TEST_F(StoryOfRun, DoesNotBlameADelayForALoss) {
+  lose(101, 0, 1, "its sender crashed");
+  windows_ = {{.from = 0, .to = 1, .at = 100'000, .until = 110'000, .how = StruckMessage::How::late, .is_needed = true}};
+  EXPECT_EQ(struck(), std::vector<std::string>{"lost: its sender crashed"});
+}
+
 TEST_F(StoryOfRun, ShowsASlowMessageOnlyIfSomethingOvertookIt) {
   for (const char* body : {"a", "b", "c"}) send(150, 2, 0, body);
   send(200, 0, 1, "merely slow", 100);
@@ -249,7 +255,8 @@ TEST_F(StoryOfRun, NoticesAnAcknowledgementBeforeAnyResponse) {
   send(101, 1, 0, "sent before n1 could know");
   send(102, 0, 1, "replicate");
   EXPECT_EQ(story()["unconfirmed"]["node"], 0);
-  send(104, 1, 0, "stored");
+  send(104, 1, 2, "passed along the chain");
+  send(106, 2, 0, "stored");
   EXPECT_FALSE(story().contains("unconfirmed"));
 }
 

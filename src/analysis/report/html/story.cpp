@@ -149,10 +149,9 @@ class StoryTeller {
     if (failure.counterexample != nullptr) {
       const FollowedValues followed = follow_values(history_, *failure.counterexample, trace_);
       if (!followed.remark.empty()) failure.text += " " + followed.remark;
-      for (const FollowedValues::Carrier& one : followed.carriers) {
+      for (const FollowedValues::Carrier& one : followed.carriers)
         story["carriers"].push_back({{"line", one.line}, {"value", one.value}, {"offset", one.offset}, {"excerpt", one.excerpt}});
-        carriers.push_back(one.line);
-      }
+      carriers = likely_carriers(history_, followed, trace_);
       for (const OpId update : followed.updates) {
         if (std::count(failure.operations.begin(), failure.operations.end(), update) == 0) failure.operations.push_back(update);
       }
@@ -280,15 +279,14 @@ class StoryTeller {
 
   /// True if no message that reached the node before its reply can be a response to what it sent since the call.
   [[nodiscard]] bool is_unconfirmed(const Trace::Reply& reply, OpId update) const {
-    std::map<std::uint32_t, Time> first_heard;  // by peer
+    std::map<std::uint32_t, Time> first_heard{{reply.node, history_.call(update)}};  // by node, directly or through others
     for (const Trace::Message& message : trace_.messages) {
-      if (message.sent < history_.call(update) || message.lost || message.is_handshake || message.arrived > reply.at) continue;
-      if (message.from == reply.node) {
-        Time& heard = first_heard.try_emplace(message.to, message.arrived).first->second;
-        heard = std::min(heard, message.arrived);
-      }
-      const auto heard = first_heard.find(message.from);
-      if (message.to == reply.node && heard != first_heard.end() && heard->second <= message.sent) return false;
+      const auto sender = first_heard.find(message.from);
+      if (sender == first_heard.end() || message.sent < sender->second) continue;
+      if (message.lost || message.is_handshake || message.arrived > reply.at) continue;
+      if (message.to == reply.node) return false;
+      Time& heard = first_heard.try_emplace(message.to, message.arrived).first->second;
+      heard = std::min(heard, message.arrived);
     }
     return true;
   }

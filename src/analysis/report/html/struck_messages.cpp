@@ -13,7 +13,7 @@ namespace {
 using How = StruckMessage::How;
 using Link = std::pair<std::uint32_t, std::uint32_t>;
 
-constexpr std::size_t kShownMax = 3, kListedShownMax = 5;
+constexpr std::size_t kShownMax = 3, kListedShownMax = 4;
 constexpr double kSlowerThanUsual = 4;
 constexpr Time kDeliveryMax = 2000;  // in microseconds: a copy arrives once the program that caused it has yielded
 
@@ -45,13 +45,7 @@ std::vector<bool> overtaken_messages(const Trace& trace) {
   return overtaken;
 }
 
-bool is_hit_by(const MessageWindow& window, const Trace& trace, const Trace::Message& message, bool is_copy) {
-  if (message.from != window.from || message.to != window.to || (window.is_of_arrival && !is_copy)) return false;
-  const Time at = ((window.is_of_arrival ? message.arrived : message.sent) - trace.from) / trace.microsecond;
-  return window.at <= at && at < window.until + (window.is_of_arrival ? kDeliveryMax : 0);
-}
-
-std::vector<StruckMessage> all_struck(const Trace& trace, Time failed_at) {
+std::vector<StruckMessage> all_struck(const Trace& trace, Time failed_at, std::span<const MessageWindow> windows) {
   const std::vector<bool> overtaken = overtaken_messages(trace);
   const std::vector<Time> changes = changes_of_leader(trace);
   const double slow = kSlowerThanUsual * usual_delay(trace);
@@ -60,13 +54,15 @@ std::vector<StruckMessage> all_struck(const Trace& trace, Time failed_at) {
   for (std::size_t i = 0; i < trace.messages.size(); ++i) {
     const Trace::Message& message = trace.messages[i];
     const bool is_copy = !lines.insert(message.line).second || message.line == message.arrival_line;
-    if (message.is_handshake || (message.lost ? message.sent : message.arrived) > failed_at) continue;
+    const auto delays_it = [&](const MessageWindow& window) { return is_hit_by(window, trace, {i, How::late}); };
+    const bool is_delayed = !is_copy && message.arrived != kNever && std::any_of(windows.begin(), windows.end(), delays_it);
+    if (message.is_handshake || (message.lost || is_delayed ? message.sent : message.arrived) > failed_at) continue;
     const auto change = std::upper_bound(changes.begin(), changes.end(), message.sent);
     const bool crosses_change = change != changes.end() && *change < message.arrived;
     const bool crosses_restart = message.sender_restart != 0 || message.receiver_restart != 0;
     if (message.lost || is_copy) {
       all.push_back({i, message.lost ? How::lost : How::repeated});
-    } else if (delay_of(message) > slow && (overtaken[i] || crosses_change || crosses_restart)) {
+    } else if (delay_of(message) > slow && (is_delayed || overtaken[i] || crosses_change || crosses_restart)) {
       all.push_back({i, How::late});
     }
   }
@@ -78,8 +74,7 @@ std::vector<StruckMessage> hit_by_windows(const Trace& trace, const std::vector<
   std::map<std::size_t, StruckMessage> by_message;
   for (const MessageWindow& window : windows) {
     std::vector<StruckMessage> hit;
-    std::copy_if(all.begin(), all.end(), std::back_inserter(hit),
-                 [&](const StruckMessage& one) { return is_hit_by(window, trace, trace.messages[one.message], one.how == How::repeated); });
+    std::copy_if(all.begin(), all.end(), std::back_inserter(hit), [&](const StruckMessage& one) { return is_hit_by(window, trace, one); });
     if (hit.size() == 1) hit.front().is_needed = window.is_needed;
     for (const StruckMessage& one : hit) by_message.emplace(one.message, one);
   }
@@ -125,11 +120,38 @@ std::optional<std::size_t> next_log_line(const Trace& trace, const Trace::Messag
 
 }  // namespace
 
+bool is_hit_by(const MessageWindow& window, const Trace& trace, const StruckMessage& struck) {
+  const Trace::Message& message = trace.messages[struck.message];
+  const bool is_retransmitted = window.how == How::lost && struck.how == How::late;
+  if (message.from != window.from || message.to != window.to || (window.how != struck.how && !is_retransmitted)) return false;
+  const Time at = ((window.is_of_arrival ? message.arrived : message.sent) - trace.from) / trace.microsecond;
+  return window.at <= at && at < window.until + (window.is_of_arrival ? kDeliveryMax : 0);
+}
+
+std::vector<std::size_t> likely_carriers(const History& history, const FollowedValues& followed, const Trace& trace) {
+  constexpr std::size_t kLinesMax = 64;
+  std::vector<std::size_t> lines;
+  lines.reserve(followed.carriers.size());
+  for (const FollowedValues::Carrier& carrier : followed.carriers) lines.push_back(carrier.line);
+  for (const Trace::Message& message : trace.messages) {
+    const auto is_in_progress = [&](OpId update) {
+      return history.status(update) == Status::ok && history.call(update) <= message.sent && message.sent <= history.response(update);
+    };
+    if (!message.lost || message.is_heartbeat || lines.size() >= kLinesMax) continue;
+    if (std::any_of(followed.updates.begin(), followed.updates.end(), is_in_progress)) lines.push_back(message.line);
+  }
+  return lines;
+}
+
 StruckMessages struck_messages(const Trace& trace, Time failed_at, std::span<const MessageWindow> windows,
                                std::span<const std::size_t> carriers) {
-  const std::vector<StruckMessage> all = all_struck(trace, failed_at);
+  const std::vector<StruckMessage> all = all_struck(trace, failed_at, windows);
   std::vector<StruckMessage> shown = hit_by_windows(trace, all, windows, carriers);
-  if (shown.empty()) shown = most_telling(trace, all, carriers);
+  const bool has_listed = !shown.empty();
+  for (const StruckMessage& one : most_telling(trace, all, carriers)) {
+    const bool is_shown = std::any_of(shown.begin(), shown.end(), [&](const StruckMessage& other) { return other.message == one.message; });
+    if (!is_shown && (!has_listed || is_among(trace.messages[one.message], carriers))) shown.push_back(one);
+  }
   for (StruckMessage& one : shown) one.next_log = next_log_line(trace, trace.messages[one.message], failed_at);
   const auto is_earlier = [&](const StruckMessage& a, const StruckMessage& b) {
     return trace.messages[a.message].arrival_line < trace.messages[b.message].arrival_line;
