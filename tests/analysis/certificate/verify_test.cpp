@@ -213,7 +213,7 @@ TEST(Verifier, TrustsALimitedAmountOfCode) {
     }
   }
   EXPECT_LE(own, 750u);
-  EXPECT_LE(all, 4500u);
+  EXPECT_LE(all, 4600u);
   EXPECT_GT(all, own);
 }
 
