@@ -106,7 +106,8 @@ Outcome tell_socket_name(Call& call) {
 Outcome refuse_socket_option(const Call& call) {
   // Older kernels lack these optimisations too, so gRPC only tries them.
   const std::pair option(call.integer(1), call.integer(2));
-  if (option == std::pair(SOL_SOCKET, SO_ZEROCOPY) || option == std::pair<int, int>(IPPROTO_TCP, TCP_INQ)) return fail(ENOPROTOOPT);
+  if (option == std::pair(SOL_SOCKET, SO_ZEROCOPY) || option == std::pair<int, int>(IPPROTO_TCP, TCP_INQ))
+    return call.refuse_silently(ENOPROTOOPT);
   return call.refuse(ENOPROTOOPT, "uses socket option " + std::to_string(call.integer(2)) + " of level " + std::to_string(call.integer(1)) +
                                       ", which the simulator does not support");
 }
