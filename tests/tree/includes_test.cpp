@@ -35,10 +35,10 @@ const std::vector<std::pair<std::string, Folders>> kLayers{
     {"jepsen", {"checker", "adapters", "text", "judgement"}},
     // Running.
     {"tracer", {}},
-    {"api", {"checker", "adapters", "text", "json"}},
     {"run", {"checker", "adapters", "text"}},
     {"store", {"checker", "run"}},
     {"runtime", {"checker", "adapters", "text", "run", "tracer"}},
+    {"api", {"checker", "adapters", "text", "json", "run", "runtime"}},
     {"clients", {"checker", "adapters", "text", "run", "runtime"}},
     {"servers", {"checker", "adapters", "text", "json", "api", "tracer", "run", "runtime", "clients"}},
     {"record", {"checker", "adapters", "text", "json", "run", "runtime", "servers", "store"}},
