@@ -213,7 +213,9 @@ class SystemCallsTest(PlatformTest):
         calls = {"O_TMPFILE", "MADV_HUGEPAGE", "F_SETPIPE_SZ", "linkat(", "/proc/self/statm", "/proc/self/cgroup", "/proc/self/exe"}
         for program, expected in ((LINUX, calls), (POSIX, set())):
             trace = ""
-            for arguments in (["check", "-m", "causal", "--junit", "junit.xml", large], ["watch", "-"], ["playground"]):
+            # A quick check never measures its memory, but writing a certificate always does.
+            check = ["check", "-m", "linearizable", "--junit", "junit.xml", "--certificate", "certificate.json", large]
+            for arguments in (check, ["watch", "-"], ["playground"]):
                 self.run_command("strace", "-f", "-o", "trace", program, *arguments, input=STALE_RECORDING)
                 trace += (self.folder / "trace").read_text(errors="replace")
             self.assertIn("junit.xml", trace)
