@@ -23,6 +23,7 @@ nav:
   - Playground: playground.html
   - Tutorials:
       - docs/try.md
+      - docs/compose.md
       - docs/own-server.md
       - docs/application.md
       - docs/red-gate.md

@@ -6,7 +6,7 @@
 #   --fuzz          the compiler for the fuzz targets
 #   --valgrind      Valgrind, which counts instructions
 #   --browser       Debian's Chromium, for the tests of reports; if it is not available, those tests are skipped
-#   --systems       the real stores that `clio record --system` starts, their client libraries, and Go and Node for the small test stores
+#   --systems       the real stores that `clio record --system` starts, their client libraries, and what the small test stores and images need
 #   --recipes       the Debian packages that the recipes need in addition to --systems
 #   --playground    the WebAssembly compiler
 #   --site          the tools that build the manual's site
@@ -25,7 +25,7 @@ for wanted in "$@"; do
     --fuzz) packages+=(clang llvm libclang-rt-dev) ;;
     --valgrind) packages+=(valgrind) ;;
     --clients) packages+=("${clients[@]}") ;;  # the stores' client libraries, without the servers
-    --systems) packages+=("${clients[@]}" redis-server memcached postgresql etcd-server etcd-client zookeeper openssl golang-go nodejs gdb tshark) ;;
+    --systems) packages+=("${clients[@]}" redis-server memcached postgresql etcd-server etcd-client zookeeper openssl golang-go nodejs gdb tshark musl-tools busybox gosu tini) ;;
     --recipes) packages+=(nats-server mariadb-server galera-4 rsync iproute2 procps rabbitmq-server go-dqlite patroni python3-etcd python3-psycopg2 python3-pymysql python3-pika python3-pymongo python3-pysyncobj golang-go golang-github-hashicorp-raft-dev golang-github-hashicorp-raft-boltdb-dev libraft-dev libuv1-dev) ;;
     --templates) packages+=(curl python3-kubernetes python3-yaml shellcheck) ;;  # for the tests of the CI templates
     --npm) command -v npm >/dev/null || packages+=(npm) ;;

@@ -102,6 +102,7 @@ def main() -> None:
     parser.add_argument("--check", action="store_true")
     options = parser.parse_args()
     gate, servers = schema("gate"), schema("server-file")
+    role = servers["properties"]["roles"]["additionalProperties"]
 
     def printed(flag: str) -> str:
         return subprocess.run([options.clio, "man", flag], stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
@@ -118,7 +119,8 @@ def main() -> None:
                                        "api": table_of_members(gate["$defs"]["api"])},
         DOCS / "formats" / "server-file.md": {"servers": table_of_members(servers),
                                               "process": table_of_members(servers["properties"]["processes"]["items"]),
-                                              "role": table_of_members(servers["properties"]["roles"]["additionalProperties"])},
+                                              "role": table_of_members(role),
+                                              "container": table_of_members(role["properties"]["containers"]["items"])},
     }
     pages = {page: with_tables(page, its) for page, its in tables.items()}
     pages[DOCS / "options.md"] = printed("--markdown")

@@ -23,7 +23,7 @@ target_include_directories(clio_run SYSTEM PUBLIC ${Boost_INCLUDE_DIRS})
 target_link_libraries(clio_run PUBLIC clio_tracer Threads::Threads)
 
 # Starts the user's servers and clients, or the built-in client, and injects faults.
-file(GLOB clio_servers_sources CONFIGURE_DEPENDS api/*.cpp servers/*.cpp clients/*.cpp)
+file(GLOB clio_servers_sources CONFIGURE_DEPENDS api/*.cpp images/*.cpp compose/*.cpp servers/*.cpp clients/*.cpp)
 add_library(clio_servers STATIC ${clio_servers_sources} ${PROJECT_SOURCE_DIR}/adapters/systems/timed_socket.cpp)
-target_link_libraries(clio_servers PUBLIC clio_run PRIVATE clio_build_options)
+target_link_libraries(clio_servers PUBLIC clio_run PRIVATE clio_build_options ${CMAKE_DL_LIBS})
 clio_optimise_little(clio_servers ONCE)

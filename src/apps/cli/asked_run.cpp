@@ -46,8 +46,8 @@ std::optional<std::string> server_placeholder_in(const std::string& command) {
 
 /// Other options are read by its faults and roles, and would get the blame.
 void expect_outline(const ServersToRun& servers) {
-  const Result<ServerFileOutline, std::string> outline = outline_of_file(servers.server_file, servers.choose);
-  if (!outline) throw UsageError(Secrets(usable(configuration_text(servers.server_file))).hidden_in(outline.error()));
+  const Result<ServerFileOutline, std::string> outline = outline_of_file(servers);
+  if (!outline) throw UsageError(Secrets(usable(server_file_text(servers))).hidden_in(outline.error()));
 }
 
 /// What is run, with all defaults.
@@ -67,10 +67,11 @@ TestDescription test_named(const RecordRequest& request) {
     throw UsageError("--system requires either --launch (to start servers) or --at HOST:PORT,... (to use running servers)");
   std::optional<RuntimeKind> runtime;
   if (!request.runtime.empty()) runtime = request.runtime == "sim" ? RuntimeKind::sim : RuntimeKind::tcp;
-  if (!servers.server_file.empty()) expect_outline(servers);
+  if (servers.compose.is_used()) servers.translation = usable(server_file_text(servers));
+  if (servers.has_file()) expect_outline(servers);
   if (has_clients || !servers.system.empty()) return description_of(std::move(servers), runtime);
   if (request.scenario.empty() && request.setting("protocol").empty())
-    throw UsageError("one of --server, --client, --protocol, --scenario or --system is required");
+    throw UsageError("one of --server, --compose, --client, --protocol, --scenario or --system is required");
   return {.runtime = runtime.value_or(RuntimeKind::sim)};
 }
 

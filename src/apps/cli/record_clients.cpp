@@ -56,6 +56,7 @@ std::string fresh_key_ending() {
 
 /// "volume-0 to volume-3".
 std::string nodes_of_role(const run::Role& role) {
+  if (!role.node_names.empty()) return joined(role.node_names, ", ") + " (role " + role.name + ")";
   return role.name + "-0" + (role.nodes == 1 ? "" : " to " + role.name + "-" + std::to_string(role.nodes - 1));
 }
 
@@ -78,6 +79,7 @@ std::vector<std::string> commands_in(const ServersToRun& servers) {
   for (const auto& [name, command] : servers.finally) commands.push_back(command);
   std::error_code unknown;
   if (std::filesystem::is_regular_file(servers.server_file, unknown)) commands.push_back(usable(configuration_text(servers.server_file)));
+  if (!servers.translation.empty()) commands.push_back(servers.translation);
   return commands;
 }
 
@@ -170,6 +172,8 @@ class ClientRecording {
   /// What no output may replace.
   [[nodiscard]] std::vector<std::string> named_files(const std::vector<std::string>& commands) const {
     std::vector<std::string> files{asked_.scenario_file, servers_.server_file, object_.name.empty() ? config_.workload.object : ""};
+    files.insert(files.end(), servers_.compose.files.begin(), servers_.compose.files.end());
+    files.insert(files.end(), servers_.images.begin(), servers_.images.end());
     for (const std::string& command : commands) {
       if (command != servers_.system && command != servers_.api) add_words_of(command, config_.nodes, files);
     }

@@ -12,6 +12,7 @@
 #include "checker/platform/platform.hpp"
 #include "src/apps/cli/asked_run.hpp"
 #include "src/apps/cli/command.hpp"
+#include "src/apps/cli/compose_options.hpp"
 #include "src/apps/cli/faults_page.hpp"
 #include "src/apps/cli/options.hpp"
 #include "src/apps/cli/output_file.hpp"
@@ -85,6 +86,7 @@ class RecordCommand final : public Command {
     command.add_option("--server-file", request_.servers.server_file, "Instead of --server, start the servers as this file describes. Use this option if the servers need more than one command (docs/formats/server-file.md)")->type_name("FILE")->group(kOwnServer);
     command.add_option("--client-api", request_.servers.api, "Instead of --client, use Clio's built-in client, with these request templates and response rules (docs/try.md)")->type_name("JSON")->group(kOwnServer);
     add_start_options(command, request_.servers, kOwnServer);
+    compose_.add(command, request_.servers);
     command.add_option("-o,--out", request_.outputs.history, "Write the history to this file; - is standard output. Required, except with --scenario")->type_name("OUT")->group(kOutput);
     command.add_option("--folder", request_.outputs.folder, "Keep the servers' data in DIR/NODE and their logs in DIR/logs. The included store writes data files only with --runtime tcp")->type_name("DIR")->default_str("a temporary directory")->group(kOutput);
     command.add_option("--trace", request_.outputs.trace, "Also write a trace of messages, faults, and the nodes' events and log lines")->type_name("OUT")->group(kOutput);
@@ -141,6 +143,7 @@ class RecordCommand final : public Command {
   }
 
   ExitStatus run(Console& console) override {
+    if (compose_.prints_translation(request_.servers, console.out)) return ExitStatus::holds;
     if (order_.empty() && request_.outputs.history.empty() && request_.scenario.empty()) throw UsageError("-o is missing; pass the file to write the history to");
     AskedRun asked = order_.empty() ? asked_run(request_) : ordered_run(order_);
     return asked.test.is(kProtocol) ? record_store(asked, console) : record_clients(std::move(asked), console);
@@ -230,6 +233,7 @@ class RecordCommand final : public Command {
   }
 
   RecordRequest request_;
+  ComposeOptions compose_;
   std::string order_;  ///< the file of an Order, which replaces all other options
 };
 

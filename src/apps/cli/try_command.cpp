@@ -7,12 +7,14 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
+#include "src/apps/cli/compose_options.hpp"
 #include "src/apps/cli/gate_session.hpp"
 #include "src/apps/cli/options.hpp"
 #include "src/apps/cli/start_options.hpp"
 #include "src/apps/cli/try_gate.hpp"
 #include "src/apps/cli/try_probe.hpp"
 #include "src/simulator/run/finding.hpp"
+#include "src/simulator/servers/server_file.hpp"
 #include "src/support/text/regex.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/gate/evidence.hpp"
@@ -41,6 +43,7 @@ Examples:
            --write 'put {key} {value}' --read 'get {key}'
   clio try --server './kv {port} {other_ports}' --api command \
            --write './kvctl {address} put {key} {value}' --read './kvctl {address} get {key}'
+  clio try --compose compose.yaml --write 'PUT /kv/{key} {value}' --read 'GET /kv/{key}'
   clio try --nodes 1 --server 'redis-server --port {port}' --api resp --faults swarm,-crash
 
 Exit status:
@@ -110,6 +113,7 @@ class TryCommand final : public Command {
         nodes);
     add("--leader", gate_.servers.leader, "TEXT",
         "The text or /regular expression/ that a node logs when it becomes the leader. By default, Clio recognises common phrases", nodes);
+    compose_.add(command, gate_.servers);
     add("--api", protocol_, "http|lines|resp|command",
         "The protocol: HTTP, lines of text over TCP, the Redis protocol (RESP), or shell commands that run the store's client program",
         requests)
@@ -157,7 +161,12 @@ class TryCommand final : public Command {
   }
 
   ExitStatus run(Console& console) override {
+    if (compose_.prints_translation(gate_.servers, console.out)) return ExitStatus::holds;
     complete_options();
+    if (gate_.servers.compose.is_used()) {
+      gate_.servers.translation = usable(server_file_text(gate_.servers));
+      console.out << grouping_text(gate_.servers, api_.addresses) << std::flush;
+    }
     const std::optional<Probed> probed = probe_store(gate_, api_, hints_);
     if (!probed) {
       console.out << "interrupted while probing the store's responses\n";
@@ -224,8 +233,8 @@ class TryCommand final : public Command {
   /// Sets defaults that depend on other options, and rejects mistakes before any server starts.
   void complete_options() {
     ServersToRun& servers = gate_.servers;
-    if (servers.server.empty() == servers.server_file.empty())
-      throw UsageError("expected either --server or --server-file; see 'clio try --help'");
+    if (servers.server.empty() != servers.has_file())
+      throw UsageError("expected either --server, --server-file or --compose; see 'clio try --help'");
     const std::string commands = servers.server + " " + servers.first_server;
     if (const auto sums = Regex(R"(\{id *\+ *([0-9]+)\})").matches_in(commands); !sums.empty())
       throw UsageError(sums[0][0] + " is not a placeholder; write {id}, and pass --first-id " + sums[0][1]);
@@ -272,6 +281,7 @@ class TryCommand final : public Command {
   }
 
   TriedGate gate_;
+  ComposeOptions compose_;
   api::Api api_;
   std::string protocol_ = "http", readers_ = "any", save_;
   std::string path_;  ///< of the saved gate

@@ -22,6 +22,12 @@ std::string gate_text(const TriedGate& gate, const api::Api& api) {
                                    {"runtime", gate.runtime}}) {
     if (!text.empty()) subject[name] = text;
   }
+  const compose::Request& compose = servers.compose;
+  for (const auto& [name, texts] :
+       {std::pair("compose", compose.files), {"without", compose.without}, {"once", compose.once}, {"images", servers.images}}) {
+    if (!texts.empty()) subject[name] = texts;
+  }
+  for (const std::string& choice : compose.roles) subject["role"][choice.substr(0, choice.find('='))] = choice.substr(choice.find('=') + 1);
   if (std::int64_t count = 0; !gate.nodes.empty())
     subject["nodes"] = read_number_text(gate.nodes, count) ? OrderedJson(count) : OrderedJson(gate.nodes);
   if (servers.start.first_id != 0) subject["first_id"] = servers.start.first_id;

@@ -14,6 +14,7 @@ std::size_t nodes_in(const Roles& roles) {
 std::string node_name(Node node, const Roles& roles) {
   std::size_t number = index(node);
   for (const Role& role : roles) {
+    if (number < std::min(role.nodes, role.node_names.size())) return role.node_names[number];
     if (number < role.nodes) return role.name + "-" + std::to_string(number);
     number -= role.nodes;
   }

@@ -15,8 +15,9 @@ namespace clio::run {
 struct Role {
   std::string name;
   std::size_t nodes = 1;
-  bool faults = true;                      ///< if false, faults never target the role's nodes
-  std::vector<std::string> commands = {};  ///< the user-defined faults that apply only to this role
+  bool faults = true;                        ///< if false, faults never target the role's nodes
+  std::vector<std::string> commands = {};    ///< the user-defined faults that apply only to this role
+  std::vector<std::string> node_names = {};  ///< if empty, the nodes are named ROLE-0, ROLE-1, ...
 
   friend bool operator==(const Role&, const Role&) = default;
 };
@@ -27,6 +28,13 @@ using Roles = std::vector<Role>;
 /// Returns a node's name, such as "volume-2". If there are roles, the index after the last node gives "clients". Partitions use this
 /// pseudo-node to disconnect a server from all clients.
 [[nodiscard]] std::string node_name(Node node, const Roles& roles);
+
+/// True for names that the clients' hosts or the directory of logs already have.
+[[nodiscard]] inline bool is_reserved_node_name(std::string_view name) {
+  constexpr std::string_view kClient = "client-";
+  const bool is_of_client = name.starts_with(kClient) && name.find_first_not_of("0123456789", kClient.size()) == std::string_view::npos;
+  return is_of_client || name == "clients" || name == "logs";
+}
 
 /// Divides the nodes of a run into one group per role, or into a single group if there are no roles. Borrows the roles.
 class Cluster {

@@ -18,6 +18,7 @@ InputsFile::InputsFile() {
     json.at("files").get_to(inputs_.files);
     json.at("variables").get_to(inputs_.variables);
     inputs_.processor = json.value("processor", "x86_64");
+    inputs_.images = json.value("images", inputs_.images);
   } catch (const std::exception&) {
     throw tracer::Error("CLIO_INPUTS is set to " + path_ + ", which is not a valid list of a run's inputs; remove that file");
   }
@@ -26,11 +27,12 @@ InputsFile::InputsFile() {
 InputsFile::~InputsFile() try {
   if (path_.empty() || existed_) return;
   // A name that is no UTF-8 cannot be kept. dump() then throws, and a replay does without the file.
-  const nlohmann::json json{{"clio_inputs", 1},
-                            {"folders", inputs_.folders},
-                            {"files", inputs_.files},
-                            {"variables", inputs_.variables},
-                            {"processor", inputs_.processor}};
+  nlohmann::json json{{"clio_inputs", 1},
+                      {"folders", inputs_.folders},
+                      {"files", inputs_.files},
+                      {"variables", inputs_.variables},
+                      {"processor", inputs_.processor}};
+  if (!inputs_.images.empty()) json["images"] = inputs_.images;
   const std::string text = json.dump();
   std::ofstream(path_) << text << '\n';
 } catch (const std::exception&) {

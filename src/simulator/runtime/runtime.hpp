@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,6 +17,7 @@
 #include "src/simulator/run/scenario.hpp"
 #include "src/simulator/run/trace.hpp"
 #include "src/simulator/runtime/stop_on_signal.hpp"
+#include "src/simulator/tracer/containers.hpp"
 #include "src/simulator/tracer/deadly_signal.hpp"
 #include "src/simulator/tracer/machines.hpp"
 #include "src/simulator/tracer/snapshots.hpp"
@@ -54,6 +56,7 @@ class Runtime {
     bool has_traps = false;                                           ///< simulator only; allows thread pauses (see traps())
     /// Simulator only. For a client: called while it sends data to a node, or the node to it. It may only schedule callbacks.
     std::function<void(run::Node node, run::Direction)> exchanges = {};
+    tracer::ContainerCommand in_container = {};  ///< simulator only; replaces `line` on a node that has an image
   };
 
   /// A running command. It must be destroyed before its runtime, and may be destroyed inside its own callbacks.
@@ -184,8 +187,9 @@ inline constexpr std::uint32_t kRankOfVisit = 0, kRankOfReseed = 1, kRanksOfFaul
 [[nodiscard]] std::unique_ptr<Runtime> real_runtime(const std::string& folder, const run::Roles& roles = {});
 /// Like real_runtime(), but in virtual time. `scenario` provides the date, the number of cores, the nodes, the clock and disk faults, and
 /// the seed for the servers' start-up. On failure, the error says why the simulator cannot run here. The simulator's error messages suggest
-/// `real_time_option` as a workaround.
+/// `real_time_option` as a workaround, unless a node has one of the `containers`.
 [[nodiscard]] Result<std::unique_ptr<Runtime>, std::string> simulated_runtime(const std::string& folder, const run::Scenario& scenario,
-                                                                              const std::string& real_time_option = "--runtime tcp");
+                                                                              const std::string& real_time_option = "--runtime tcp",
+                                                                              std::map<tracer::HostId, tracer::Container> containers = {});
 
 }  // namespace clio

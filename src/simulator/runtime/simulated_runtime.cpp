@@ -213,7 +213,8 @@ class SimulatedRuntime final : public Runtime {
                                 .environment = std::move(command.environment),
                                 .inherits_all = command.inherits_all,
                                 .by_lines = command.by_lines,
-                                .has_traps = command.has_traps};
+                                .has_traps = command.has_traps,
+                                .in_container = std::move(command.in_container)};
       state_->output = std::move(command.output);
       state_->errors = command.errors_with_output ? state_->output : std::move(command.errors);
       state_->ended = std::move(command.ended);
@@ -488,9 +489,12 @@ class SimulatedRuntime final : public Runtime {
 }  // namespace
 
 Result<std::unique_ptr<Runtime>, std::string> simulated_runtime(const std::string& folder, const run::Scenario& scenario,
-                                                                const std::string& real_time_option) {
-  const std::string way_out = "; use " + real_time_option + " to run the programs in real time, without the simulator";
+                                                                const std::string& real_time_option,
+                                                                std::map<HostId, tracer::Container> containers) {
+  const std::string way_out =
+      containers.empty() ? "; use " + real_time_option + " to run the programs in real time, without the simulator" : "";
   tracer::Options options;
+  options.containers = std::move(containers);
   try {
     read_simulator_variables(options);
     (void)message_limit();

@@ -65,7 +65,7 @@ class Visitor {
       for (const fs::directory_entry& entry : fs::recursive_directory_iterator(from)) {
         const fs::path copy = to / entry.path().lexically_relative(from);
         if (entry.is_symlink()) {
-          fs::copy_symlink(entry, copy);
+          if (!fs::read_symlink(entry).native().starts_with(tracer::kMarkerPrefix)) fs::copy_symlink(entry, copy);
         } else if (entry.is_directory()) {
           fs::create_directory(copy);
         } else if (entry.is_regular_file()) {
@@ -106,7 +106,9 @@ class Visitor {
     const std::size_t which = visit_.node;
     const int process = visited_.runtime.snapshots()->hand_over(static_cast<tracer::HostId>(which));
     if (process == 0) throw std::runtime_error(visited_.nodes[which] + " is not running at " + milliseconds_text(visit_.at));
-    std::string command = "exec 3>&- 4>&- gdb -q -iex 'set debuginfod enabled off' -p " + std::to_string(process);
+    const auto image = visited_.images.find(which);
+    const std::string libraries = image == visited_.images.end() ? "" : "-iex " + shell_quoted("set sysroot " + image->second) + " ";
+    std::string command = "exec 3>&- 4>&- gdb -q -iex 'set debuginfod enabled off' " + libraries + "-p " + std::to_string(process);
     if (!visit_.gdb) command += " -batch >/dev/null 2>&1";
     if (!visit_.core.empty()) command += " -ex " + shell_quoted("gcore " + visit_.core);
     const run::Ending how = ending_of(std::system(command.c_str()));  // NOLINT(cert-env33-c): gdb needs the terminal
@@ -114,7 +116,7 @@ class Visitor {
     if (visit_.core.empty()) return how.has_status(0) ? 0 : kUnusable;
     if (!std::filesystem::exists(visit_.core)) throw std::runtime_error("gdb did not write " + visit_.core);
     const std::string program = std::filesystem::read_symlink("/proc/" + std::to_string(process) + "/exe").string();
-    std::cerr << "To open the core file: gdb " << printable(shell_quoted(program) + " " + shell_quoted(visit_.core)) << '\n';
+    std::cerr << "To open the core file: gdb " << printable(libraries + shell_quoted(program) + " " + shell_quoted(visit_.core)) << '\n';
     return 0;
   }
 

@@ -38,6 +38,7 @@ struct Visited {
   /// Returns `command` with its placeholders replaced by the values for `node`. Throws std::runtime_error.
   std::function<std::string(const std::string& command, std::size_t node)> fill;
   run::Roles roles = {};
+  std::map<std::size_t, std::string> images = {};  ///< the root directory of each node that has an image
 };
 
 /// If the environment variable Visit::kVariable requests a visit, schedules that visit. This process exits after the visit. The visit

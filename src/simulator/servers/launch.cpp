@@ -7,39 +7,24 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <memory>
 #include <optional>
 
 #include "adapters/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
 #include "src/simulator/run/deal.hpp"
-#include "src/simulator/runtime/runtime.hpp"
+#include "src/simulator/runtime/command_output.hpp"
 #include "src/simulator/servers/server_file.hpp"
 
 namespace clio {
-namespace {
-
-/// Runs a command that ends by itself, and returns its output. The error is what it wrote to standard error.
-Result<std::string, std::string> output_of(const std::string& command) {
-  const std::unique_ptr<Runtime> runtime = real_runtime("");
-  std::string output, errors;
-  std::optional<run::Ending> ending;
-  const auto program = runtime->start({.line = command,
-                                       .output = [&](std::string_view bytes) { output += bytes; },
-                                       .errors = [&](std::string_view bytes) { errors += bytes; },
-                                       .ended = [&](const run::Ending& how) { ending = how; }});
-  if (!program) return Unexpected(program.error());
-  if (const std::optional<std::string> stopped = runtime->run_until([&] { return ending.has_value(); })) return Unexpected(*stopped);
-  if (ending->has_status(0)) return output;
-  errors.erase(errors.find_last_not_of(" \n") + 1);
-  return Unexpected(errors.empty() ? "it " + ending->text() : errors);
-}
-
-}  // namespace
 
 const Launch::OfRole& Launch::of_node(std::size_t node) const {
   static const OfRole kDefaults;
   return roles.empty() ? kDefaults : of_roles[cluster().place_of(run::node_at(node))];
+}
+
+const NodeContainer* Launch::container_of(std::size_t node) const {
+  const auto found = containers.find(node);
+  return found == containers.end() ? nullptr : &found->second;
 }
 
 run::Changes Launch::changes() const {
@@ -103,8 +88,8 @@ Result<SystemProgram, std::string> SystemProgram::named(const std::string& syste
 }
 
 bool SystemProgram::takes_hidden_arguments() const {
-  const Result<std::string, std::string> help = output_of("exec " + command + " --help </dev/null");
-  return help && help->find("CLIO_ARGUMENT_1") != std::string::npos;
+  const Result<CommandOutput, std::string> help = output_of("exec " + command + " --help </dev/null");
+  return help && help->output.find("CLIO_ARGUMENT_1") != std::string::npos;
 }
 
 Launch launch_of_command(const std::string& server, std::size_t nodes) {
@@ -115,11 +100,11 @@ Launch launch_of_command(const std::string& server, std::size_t nodes) {
 
 Result<Launch, std::string> launch_of_system(const SystemProgram& program, const std::string& settings, std::size_t nodes) {
   const std::string all_settings = settings + " --nodes " + std::to_string(nodes);
-  const Result<std::string, std::string> text = output_of(program.line("servers", all_settings));
+  const Result<CommandOutput, std::string> text = output_of(program.line("servers", all_settings));
   if (!text) return Unexpected(text.error());
   try {
-    if (text->find("@listen:") != std::string::npos) throw WrongMember{"it was built for an older version of Clio; rebuild it"};
-    const nlohmann::ordered_json json = parsed(*text);
+    if (text->output.find("@listen:") != std::string::npos) throw WrongMember{"it was built for an older version of Clio; rebuild it"};
+    const nlohmann::ordered_json json = parsed(text->output);
     Members file(json, "", "its output");
     const std::string arguments = all_settings + " " + file.text("arguments");
     Launch launch = launch_in(file, nodes);

@@ -11,6 +11,7 @@
 #include "checker/support/result.hpp"
 #include "src/simulator/run/scenario.hpp"
 #include "src/simulator/runtime/log_rules.hpp"
+#include "src/simulator/servers/container.hpp"
 #include "src/simulator/servers/servers_to_run.hpp"
 
 namespace clio {
@@ -73,6 +74,8 @@ struct Launch {
   run::Roles roles = {};
   std::vector<OfRole> of_roles = {};  ///< one for each of `roles`
   std::vector<Process> processes = {};
+  /// The nodes that have an image. If the command of such a node's process is empty, the process runs the container's command.
+  std::map<std::size_t, NodeContainer> containers = {};
   std::vector<std::string> ports = {};  ///< the names of additional ports
   /// The ports whose traffic contains node addresses. In a real-time run, Clio rewrites those addresses to point to its proxies.
   std::vector<std::string> translated_ports = {};
@@ -95,6 +98,8 @@ struct Launch {
   StartOptions start = {};
   /// The ports that the client will use, if the servers' command does not say where they listen. Used only in the simulator.
   std::vector<std::uint16_t> ports_of_client = {};
+  std::string addresses = {};              ///< where the built-in client sends its requests by default
+  std::vector<std::string> warnings = {};  ///< every run reports these
 
   /// Returns the membership and versions at the start of a run.
   [[nodiscard]] run::Changes changes() const;
@@ -103,6 +108,8 @@ struct Launch {
   [[nodiscard]] run::Cluster cluster() const { return {nodes, roles}; }
   /// Returns the settings of the node's role, or the defaults if there are no roles.
   [[nodiscard]] const OfRole& of_node(std::size_t node) const;
+  /// Returns null unless the node has an image.
+  [[nodiscard]] const NodeContainer* container_of(std::size_t node) const;
   /// Returns the nodes that a session's client is configured to contact, one from each role. If the client command mentions specific roles,
   /// as in {ROLE.addresses}, the result covers only those roles.
   [[nodiscard]] run::NodeSet homes_of(std::size_t session) const;

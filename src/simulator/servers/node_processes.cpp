@@ -14,7 +14,10 @@ namespace clio {
 namespace {
 
 /// What to try when a process has ended before the servers were ready.
-std::string advice_on_early_end(const run::Ending& how, const std::string& last_lines) {
+std::string advice_on_early_end(const ServerNode& node, const run::Ending& how, const std::string& last_lines) {
+  if (node.container != nullptr && how.has_status(0))
+    return "\nIf this service is meant to exit, pass --once " + node.name + ". To leave it out, pass --without " + node.name + ".";
+  if (node.container != nullptr) return "";
   if (how.has_status(0)) return "\nA server must stay in the foreground: remove & and options such as --daemonize.";
   if (how.has_status(127)) return "\nThe shell did not find the command. Commands run in your working directory, with your PATH.";
   if (how.has_status(126)) return "\nThe shell cannot execute the command. Run it through its interpreter, or use chmod +x.";
@@ -44,6 +47,8 @@ NodeProcesses::NodeProcesses(Runtime& runtime, const Launch& launch, const run::
 void NodeProcesses::start(std::size_t count) {
   for (std::size_t node = 0; node < count; ++node) run_node(nodes_[node]);
 }
+
+void NodeProcesses::start_node(std::size_t node) { run_node(nodes_[node]); }
 
 void NodeProcesses::set_started() {
   started_ = true;
@@ -97,6 +102,7 @@ void NodeProcesses::run_node(Node& node) {
     disks_.adopt_files(node.number);
     node.set_up = !first.is_setup;
   }
+  if (node.processes.back().has_finished) return;  // a container has one process
   if (node.set_up && !std::exchange(node.traced_as_running, true))
     events_.trace({.what = What::started, .node = run::node_at(node.number)});
   for (Process& process : node.processes) {
@@ -123,7 +129,8 @@ void NodeProcesses::run_process(Node& node, Process& process) {
        .child_crashed = [this, &node, &process](const run::Ending& how) { child_crashed(node, process, how); },
        .signalled = [this, &process](const tracer::DeadlySignal& signal) { process.log.take(signal, runtime_.now()); },
        .part_ended = [this, &node, &process](const run::Ending& how) { end_if_crashed(node, process, how); },
-       .has_traps = config_.faults.preempts != 0 && !process.is_setup && config_.cluster().targets().contains(run::node_at(node.number))});
+       .has_traps = config_.faults.preempts != 0 && !process.is_setup && config_.cluster().targets().contains(run::node_at(node.number)),
+       .in_container = std::move(start.in_container)});
   if (!program) return ended(node, process, run::Ending::lost("could not be started (" + program.error() + ")"));
   process.program = std::move(program).value();
   process.program->close_input();
@@ -147,10 +154,17 @@ void NodeProcesses::ended(Node& node, Process& process, const run::Ending& how) 
     node.set_up = true;
     return run_node(node);
   }
+  if (node.container != nullptr && node.container->exits != NodeContainer::Exits::never && how.has_status(0)) {
+    process.has_finished = true;
+    if (started_) finished_late_.push_back(node.name);
+    return tell_end(node, "the " + process.title + " has finished");
+  }
+  if (!started_ && node.container != nullptr && node.container->retries_start && program)
+    return events_.at(runtime_.now() + run::kSecond, [this, &node] { run_node(node); });
   const std::string last_lines = runtime_.with_real_paths(process.log.lines_of(process.log.last_words().reason(how, runtime_.now())));
   if (!started_) {
     if (program) program->remark_on_refusals();
-    if (!start_failure_) start_failure_ = process.title + " " + how.text() + last_lines + advice_on_early_end(how, last_lines);
+    if (!start_failure_) start_failure_ = process.title + " " + how.text() + last_lines + advice_on_early_end(node, how, last_lines);
     return;
   }
   const bool fenced = process.fenced && how == run::Ending{run::Ending::Kind::killed, SIGKILL};

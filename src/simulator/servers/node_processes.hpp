@@ -30,6 +30,7 @@ class NodeProcesses {
 
   /// Starts the first `count` nodes, unless they are already running.
   void start(std::size_t count);
+  void start_node(std::size_t node);
   /// Marks the start-up as complete. Before this call, any unexpected exit is a start-up failure.
   void set_started();
   /// Records that these nodes served a request sent at `since` (on the runtime's clock). They evidently survived any error that they logged
@@ -59,6 +60,8 @@ class NodeProcesses {
   [[nodiscard]] const std::optional<std::string>& start_failure() const { return start_failure_; }
   /// True if a server's exit did not count as a failure, because an injected disk fault justified it.
   [[nodiscard]] bool has_excused() const { return has_excused_; }
+  /// Returns the nodes that exited for good during the test, as their NodeContainer allows.
+  [[nodiscard]] const std::vector<std::string>& finished_late() const { return finished_late_; }
   /// Whether a node had to be killed because it did not exit in time after SIGTERM.
   [[nodiscard]] bool had_slow_stop() const { return had_slow_stop_; }
 
@@ -97,6 +100,7 @@ class NodeProcesses {
   ServerExits exits_{runtime_, [this] { return events_.time_in_history(); }};
   std::deque<Node> nodes_;
   std::optional<std::string> start_failure_;
+  std::vector<std::string> finished_late_;
   bool started_ = false, has_excused_ = false, had_slow_stop_ = false;
   bool line_claims_lead_ = false;  ///< true if the log line that is about to be traced announces a new leader
 };

@@ -280,6 +280,8 @@ PointOfView view_of_client(const Launch& launch, std::size_t session) {
 }
 
 std::uint16_t own_port_of(const Launch& launch, Runtime& runtime, const std::string& name, std::size_t node) {
+  const NodeContainer* const container = launch.container_of(node);
+  if (name.empty() && container != nullptr && container->port != 0) return container->port;
   const auto& fixed = launch.of_node(node).fixed_ports;
   const auto found = fixed.find(name);
   return found != fixed.end() && runtime.kind() == RuntimeKind::sim ? found->second : runtime.own_port(name, node);
@@ -311,6 +313,12 @@ std::optional<std::string> wrong_placeholder(const Launch& launch) try {
     for (const std::string& command : {process.command, process.first_start, process.join_command}) check(command, view);
     for (const auto& [name, text] : process.files) check(text, view);
     if (process.node == launch.nodes) continue;
+    if (const NodeContainer* const container = launch.container_of(process.node)) {
+      for (const auto& words : {container->entrypoint, container->command, std::optional(container->healthcheck)}) {
+        for (const std::string& word : words.value_or(NodeContainer::Words())) check(word, view);
+      }
+      for (const auto& [name, value] : container->environment) check(value, view);
+    }
     const Launch::OfRole& role = launch.of_node(process.node);
     check(role.setup.empty() ? launch.setup : role.setup, view);
     for (const auto& [name, value] : launch.roles.empty() ? launch.environment : role.environment) check(value, view);

@@ -77,8 +77,11 @@ void Readiness::probe_after(run::Time delay) {
 
 std::optional<std::string> Readiness::silence_of(std::size_t node) const {
   if (launch_.of_node(node).listens == Listens::nowhere) return std::nullopt;
+  if (const NodeContainer* const container = launch_.container_of(node);
+      container != nullptr && container->exits != NodeContainer::Exits::never)
+    return std::nullopt;
   const std::uint16_t port = ports_[node];
-  const std::string silence = port == 0 ? "does not listen on any port" : "does not listen on its port " + std::to_string(port);
+  std::string silence = port == 0 ? "does not listen on any port" : "does not listen on its port " + std::to_string(port);
   const std::optional<std::vector<tracer::Listener>> listeners = runtime_.listeners(node);
   const bool shares_ports = !listeners || launch_.roles.empty();
   if (shares_ports && (port == 0 || runtime_.listening(port))) return std::nullopt;

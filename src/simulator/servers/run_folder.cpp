@@ -7,6 +7,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <fstream>
 #include <set>
@@ -54,7 +55,7 @@ void RunFolder::claim(const std::vector<std::string>& data_folders) {
   std::set<std::string> earlier;
   std::ifstream list(path_ / kMadeByClio);
   for (std::string name; std::getline(list, name);) {
-    if (names_data_or_logs(name)) earlier.insert(name);
+    if (names_data_or_logs(name) || std::ranges::count(data_folders, name) > 0) earlier.insert(name);
   }
   std::vector<std::string> needed{"logs", kAssertions};
   needed.insert(needed.end(), data_folders.begin(), data_folders.end());

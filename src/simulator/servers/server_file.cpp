@@ -6,8 +6,10 @@
 
 #include "adapters/json/configuration_text.hpp"
 #include "checker/support/number_text.hpp"
+#include "src/simulator/compose/compose.hpp"
 #include "src/simulator/runtime/line_patterns.hpp"
 #include "src/simulator/servers/changes_in_file.hpp"
+#include "src/simulator/servers/containers_in_file.hpp"
 #include "src/simulator/servers/placeholders.hpp"
 #include "src/simulator/servers/server_faults.hpp"
 #include "src/support/text/regex.hpp"
@@ -147,18 +149,6 @@ void add_choices(Launch& launch, Members& file) {
   }
 }
 
-Launch::Texts environment_in(Members& owner) {
-  Launch::Texts environment;
-  const std::string where = owner.path("environment");
-  const LaunchJson variables = named_entries(owner, "environment");
-  for (const auto& [name, value] : variables.items()) {
-    if (name.empty() || name.find('=') != std::string::npos) expected("a name in " + where, name, "the name of an environment variable");
-    if (!value.is_string()) expected(std::string(where).append(".").append(name), value, "a string");
-    environment.emplace_back(name, value.get<std::string>());
-  }
-  return environment;
-}
-
 void add_lists(Launch& launch, Members& file) {
   const LaunchJson lists = named_entries(file, "lists");
   for (const auto& [name, value] : lists.items()) {
@@ -182,7 +172,7 @@ void expect_name_of_role(const std::string& name) {
 
 std::vector<std::size_t> counts_in(Members& role) {
   const LaunchJson* const given = role.find("nodes");
-  if (given == nullptr) return {1};
+  if (given == nullptr) return {container_count_in(role)};
   const LaunchJson list = given->is_array() ? *given : LaunchJson::array({*given});
   const auto is_count = [](const LaunchJson& count) { return count.is_number_unsigned() && count >= 1 && count <= kNodesOfRolesMax; };
   if (list.empty() || !std::all_of(list.begin(), list.end(), is_count))
@@ -209,7 +199,8 @@ ServerFileOutline outline_in(Members& file, const std::vector<std::string>& choo
         throw WrongMember{"cannot choose " + choice + "; expected a number from 1 to " + std::to_string(kNodesOfRolesMax)};
     }
     most += std::ranges::max(counts);
-    outline.roles.push_back({name, counts.front(), role.truth("faults", true)});
+    outline.roles.push_back({name, counts.front(), role.truth("faults", true), {}, container_names_in(role)});
+    add_image_names(role, outline.images);
     outline.counts.push_back(std::move(counts));
   }
   if (most > kNodesOfRolesMax)
@@ -271,19 +262,29 @@ void add_roles(Launch& launch, Members& file) {
     own.setup = role.text("setup");
     own.environment = environment_in(role);
     for (const char* of_outline : {"nodes", "faults", run::kMembersName}) (void)role.find(of_outline);
-    add_processes(launch, group, role);
+    if (add_containers(launch, group, role)) {
+      role.nothing_else();
+      if (role.find("port") == nullptr) own.listens = Launch::OfRole::Listens::on_any_port;
+    } else {
+      add_processes(launch, group, role);
+    }
   }
+  const std::vector<std::string> nodes = cluster.names();
+  for (const std::string& node : nodes) {
+    if (std::ranges::count(nodes, node) > 1) throw WrongMember{"two nodes have the name " + node};
+  }
+  for (const auto& [node, container] : launch.containers) expect_possible_dependencies(launch, node);
 }
 
 template <class Read>
-auto read_server_file(const std::string& path, const Read& read) -> Result<decltype(read(std::declval<Members&>())), std::string> try {
-  const Result<std::string, std::string> text = configuration_text(path);
+auto read_server_file(const ServersToRun& servers, const Read& read) -> Result<decltype(read(std::declval<Members&>())), std::string> try {
+  const Result<std::string, std::string> text = server_file_text(servers);
   if (!text) return Unexpected(text.error());
   const LaunchJson json = parsed(*text);
   Members file(json, "");
   return read(file);
 } catch (const WrongMember& wrong) {
-  return Unexpected(path + ": " + wrong.message);
+  return Unexpected(servers.file_name() + ": " + wrong.message);
 }
 
 }  // namespace
@@ -327,6 +328,8 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
   launch.finally = final_checks_in(file);
   launch.start = start_options_in(file);
   launch.leader = file.text("leader");
+  launch.addresses = file.text("addresses");
+  launch.warnings = file.texts("warnings");
   if (const auto wrong = wrong_pattern(launch.leader)) throw WrongMember{"leader: " + *wrong};
   (void)file.text("$schema");
   add_changes(launch, file);
@@ -344,12 +347,18 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
   return launch;
 }
 
-Result<ServerFileOutline, std::string> outline_of_file(const std::string& path, const std::vector<std::string>& choose) {
-  return read_server_file(path, [&](Members& file) { return outline_in(file, choose); });
+Result<std::string, std::string> server_file_text(const ServersToRun& servers) {
+  if (!servers.compose.is_used()) return configuration_text(servers.server_file);
+  if (!servers.translation.empty()) return servers.translation;
+  return compose::server_file_of(servers.compose);
 }
 
-Result<Launch, std::string> launch_of_file(const std::string& path, std::size_t nodes, const run::Roles& roles) {
-  return read_server_file(path, [&](Members& file) { return launch_in(file, nodes, roles); });
+Result<ServerFileOutline, std::string> outline_of_file(const ServersToRun& servers) {
+  return read_server_file(servers, [&](Members& file) { return outline_in(file, servers.choose); });
+}
+
+Result<Launch, std::string> launch_of_file(const ServersToRun& servers, std::size_t nodes, const run::Roles& roles) {
+  return read_server_file(servers, [&](Members& file) { return launch_in(file, nodes, roles); });
 }
 
 }  // namespace clio

@@ -19,7 +19,10 @@ namespace {
 
 Launch::Texts environment_of_node(const Launch& launch, std::size_t node, const std::function<std::string(const std::string&)>& fill) {
   Launch::Texts environment, given = launch.environment;
-  for (const auto& own : launch.of_node(node).environment) {
+  Launch::Texts overrides = launch.of_node(node).environment;
+  if (const NodeContainer* const container = launch.container_of(node))
+    overrides.insert(overrides.end(), container->environment.begin(), container->environment.end());
+  for (const auto& own : overrides) {
     std::erase_if(given, [&](const auto& shared) { return shared.first == own.first; });
     given.push_back(own);
   }
@@ -69,15 +72,32 @@ void link_working_directory(const std::filesystem::path& folder) {
   }
 }
 
+/// Combines the entrypoint and the command as Docker does: a container's own entrypoint disables the image's command.
+NodeContainer::Words own_arguments(const ServerNode& node) {
+  const NodeContainer& container = *node.container;
+  NodeContainer::Words words = container.entrypoint ? node.fill_each(*container.entrypoint) : container.image.entrypoint;
+  NodeContainer::Words rest = container.entrypoint ? NodeContainer::Words() : container.image.command;
+  if (container.command) rest = node.fill_each(*container.command);
+  words.insert(words.end(), rest.begin(), rest.end());
+  return words;
+}
+
 }  // namespace
+
+NodeContainer::Words ServerNode::fill_each(NodeContainer::Words words) const {
+  for (std::string& word : words) word = fill(word);
+  return words;
+}
 
 std::optional<std::string> ServerNode::renew_folder() const {
   try {
     const std::vector<std::filesystem::path> old(std::filesystem::directory_iterator(folder), {});
     for (const std::filesystem::path& entry : old) std::filesystem::remove_all(entry);
+    // The directory of a node with an image is its root, in which {folder} is a subdirectory.
+    const std::filesystem::path home = container == nullptr ? folder : folder / fill("{folder}").substr(1);
     for (const auto& [file, text] : files) {
-      std::filesystem::create_directories((folder / file).parent_path());
-      if (!(std::ofstream(folder / file, std::ios::binary) << fill(text) << std::flush)) return file + " cannot be written";
+      std::filesystem::create_directories((home / file).parent_path());
+      if (!(std::ofstream(home / file, std::ios::binary) << fill(text) << std::flush)) return file + " cannot be written";
     }
     if (runs_in_folder) link_working_directory(folder);
     return std::nullopt;
@@ -95,7 +115,19 @@ Runtime::Command ServerNode::next_start(ServerProcess& process, bool has_returne
   const std::string& line = has_returned && !process.join_command.empty() ? process.join_command
                             : first_start.empty()                         ? process.command
                                                                           : first_start;
+  if (container != nullptr) return in_container(line.empty() ? own_arguments(*this) : NodeContainer::Words{"/bin/sh", "-c", fill(line)});
   Runtime::Command command{.name = process.title, .line = fill(runs_in_folder ? "cd {folder} || exit; " + line : line)};
+  for (const auto& [variable, value] : environment) command.environment.emplace_back(variable, fill(value));
+  return command;
+}
+
+Runtime::Command ServerNode::in_container(const NodeContainer::Words& words) const {
+  const images::Image& image = container->image;
+  Runtime::Command command{.environment = image.environment,
+                           .node = number,
+                           .in_container = {.arguments = words,
+                                            .user = container->user.empty() ? image.user : container->user,
+                                            .directory = container->directory.empty() ? image.directory : container->directory}};
   for (const auto& [variable, value] : environment) command.environment.emplace_back(variable, fill(value));
   return command;
 }
@@ -112,7 +144,7 @@ void ServerNode::kill(const std::string& why) {
 
 bool all_run(const std::deque<ServerNode>& nodes) {
   return std::ranges::all_of(nodes, [](const ServerNode& node) {
-    return std::ranges::all_of(node.processes, [](const ServerProcess& one) { return one.is_setup || one.program; });
+    return std::ranges::all_of(node.processes, [](const ServerProcess& one) { return one.is_setup || one.has_finished || one.program; });
   });
 }
 
@@ -159,7 +191,7 @@ void remark_on_refusals(std::deque<ServerNode>& nodes) {
 std::optional<std::string> missing_process(const std::deque<ServerNode>& nodes) {
   for (const ServerNode& node : nodes) {
     for (const ServerProcess& process : node.processes) {
-      if (process.is_setup ? node.set_up : process.program != nullptr) continue;
+      if (process.is_setup ? node.set_up : process.has_finished || process.program != nullptr) continue;
       return process.title + (process.is_setup ? " has not succeeded" : " is exiting repeatedly") + process.log.lines_of_end();
     }
   }
@@ -205,6 +237,7 @@ std::deque<ServerNode> nodes_of_launch(const Launch& launch, const run::Changes&
       node.name = name;
       node.folder = folder / name;
       node.fill = fill;
+      node.container = launch.container_of(process.node);
       node.runs_in_folder = launch.start.own_directory;
       node.environment = environment_of_node(launch, process.node, fill);
       const std::string& own_setup = launch.of_node(process.node).setup;

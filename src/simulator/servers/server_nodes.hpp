@@ -21,6 +21,7 @@ struct ServerProcess {
   std::string join_command = {};
   ServerLog log;
   bool is_setup = false, fenced = false;
+  bool has_finished = false;                       ///< it has exited with status 0, as its NodeContainer allows, and is not restarted
   std::unique_ptr<Runtime::Program> program = {};  ///< null while the process is not running
 };
 
@@ -30,6 +31,7 @@ struct ServerNode {
   std::string name;
   std::filesystem::path folder;
   Launch::Texts environment, files;
+  const NodeContainer* container = nullptr;                  ///< null unless the node has an image
   std::function<std::string(const std::string& text)> fill;  ///< replaces placeholders with their current values
   std::deque<ServerProcess> processes;                       ///< the set-up command comes first, if there is one
   int down = 0, paused = 0;                                  ///< the number of active faults that keep the node down, or paused
@@ -42,9 +44,12 @@ struct ServerNode {
   const run::Fault* stall = nullptr;  ///< a stall fault that will slow down the node's next disk sync
 
   [[nodiscard]] bool runs_any() const;
+  [[nodiscard]] NodeContainer::Words fill_each(NodeContainer::Words words) const;
   /// Returns the command that starts the process now. `has_returned` means that the node's data was erased so that the node could join the
   /// cluster again.
   [[nodiscard]] Runtime::Command next_start(ServerProcess& process, bool has_returned) const;
+  /// Returns a command that runs these words in the node's image. Precondition: the node has one.
+  [[nodiscard]] Runtime::Command in_container(const NodeContainer::Words& words) const;
   /// Empties the node's directory, and writes `files` into it. Returns an error if that fails.
   [[nodiscard]] std::optional<std::string> renew_folder() const;
   /// Kills all processes of the node, and writes `why` to their logs.

@@ -30,6 +30,7 @@
 #include "src/simulator/servers/readiness.hpp"
 #include "src/simulator/servers/run_folder.hpp"
 #include "src/simulator/servers/server_faults.hpp"
+#include "src/simulator/servers/start_order.hpp"
 #include "src/simulator/servers/watched_rounds.hpp"
 
 namespace clio {
@@ -74,6 +75,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     network_.set_dormant(true);
     if (const std::optional<std::string> wrong = wrong_placeholder(launch)) throw std::runtime_error(*wrong);
     expect_faults_of_file(launch, changes_, faults_.schedule());
+    for (const std::string& text : launch.warnings) remarks_.push_back({"server-file", text});
     runtime.set_links(links());
   }
   ~StartedServers() override {
@@ -88,7 +90,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       processes_.start(node + 1);
       if (std::optional<std::string> failure = give_head_start(node)) return failure;
     }
-    processes_.start(nodes_.size());
+    StartOrder order(runtime_, processes_, config_.liveness);
+    if (std::optional<std::string> failure = order.run()) return failure;
+    remarks_.insert(remarks_.end(), order.warnings().begin(), order.warnings().end());
     std::optional<std::string> why_not = launch_.init.empty() ? std::nullopt : form_cluster();
     if (!why_not) why_not = await(readiness_);
     if (!why_not) processes_.set_started();
@@ -243,6 +247,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     }
     if (processes_.has_excused())
       result.remarks.push_back({"stopped-by-disk", "a server exited because of an injected disk fault; this does not count as a failure"});
+    for (const std::string& name : processes_.finished_late()) {
+      result.remarks.push_back({"finished-late", name + " exited with status 0 during the test, and was not restarted. If it sets up the " +
+                                                     "cluster, pass --once " + name + " so that the test waits for it"});
+    }
     if (processes_.had_slow_stop())
       result.coverage.unchecked["graceful shutdown, because a node did not exit in time after SIGTERM and was killed"] = 1;
     result.exits = processes_.exits().all();

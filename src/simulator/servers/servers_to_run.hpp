@@ -1,10 +1,13 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
+
+#include "src/simulator/compose/compose.hpp"
 
 namespace clio {
 
@@ -18,8 +21,8 @@ struct StartOptions {
   bool own_directory = false;
 };
 
-/// The user's servers and their client. At most one of `system`, `server` and `server_file` is set. If none of them is set, Clio starts no
-/// servers, and the client must know where to connect.
+/// The user's servers and their client. At most one of `system`, `server`, `server_file` and `compose` is set. If none of them is set, Clio
+/// starts no servers, and the client must know where to connect.
 struct ServersToRun {
   // A store for which Clio has an adapter (docs/recipes.md).
   std::string system = {};                                      ///< the adapter's name, followed by its settings: "redis --wait 1"
@@ -42,7 +45,17 @@ struct ServersToRun {
   /// The names and commands of checks that run after the faults, in addition to the server file's checks.
   std::vector<std::pair<std::string, std::string>> finally = {};
 
-  [[nodiscard]] bool are_own() const { return !server.empty() || !server_file.empty(); }
+  // Servers in images (docs/compose.md).
+  compose::Request compose = {};
+  std::vector<std::string> images = {};  ///< the paths of archives
+  // pin_inputs() fills these in, so that all runs of a test use the same files.
+  std::string translation = {};                       ///< the server file that is equivalent to `compose`
+  std::map<std::string, std::string> image_ids = {};  ///< by name
+
+  [[nodiscard]] bool has_file() const { return !server_file.empty() || compose.is_used(); }
+  /// Returns the path of the server file or of the first Compose file, or an empty string.
+  [[nodiscard]] const std::string& file_name() const { return compose.is_used() ? compose.files.front() : server_file; }
+  [[nodiscard]] bool are_own() const { return !server.empty() || has_file(); }
   [[nodiscard]] bool are_started() const { return system.empty() ? are_own() : at.empty(); }
   /// Returns options such as " --user admin --tls-ca ca.pem", quoted for a shell.
   [[nodiscard]] std::string login_options() const;

@@ -16,6 +16,7 @@
 #include "src/simulator/runtime/capture.hpp"
 #include "src/simulator/runtime/visit.hpp"
 #include "src/simulator/servers/final_checks.hpp"
+#include "src/simulator/servers/node_images.hpp"
 #include "src/simulator/servers/placeholders.hpp"
 #include "src/simulator/servers/run_folder.hpp"
 #include "src/simulator/servers/server_faults.hpp"
@@ -89,7 +90,9 @@ std::vector<std::uint16_t> ports_in(const std::string& addresses) {
 
 /// The command gets the Api in a variable, so that its placeholders are not mistaken for those of servers.
 Result<Launch, std::string> with_built_in_client(Launch launch, const ServersToRun& run) try {
-  const std::string addresses = api_of(run).addresses;
+  const std::string given = api_of(run).addresses, addresses = given.empty() ? launch.addresses : given;
+  if (addresses.empty() && run.compose.is_used())
+    return Unexpected<std::string>("no service publishes a TCP port; pass --addresses SERVICE:PORT,... to say where to send requests");
   launch.client = "exec " + shell_quoted(platform::own_program().string()) + " client --addresses " +
                   shell_quoted(addresses.empty() ? "{addresses}" : addresses);
   const std::string commands = run.server + run.first_server;
@@ -113,20 +116,20 @@ Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Sc
     return launch;
   }
   if (run.server.empty()) {
-    if (const auto outline = outline_of_file(run.server_file, run.choose); !outline) return Unexpected(outline.error());
+    if (const auto outline = outline_of_file(run); !outline) return Unexpected(outline.error());
   }
-  Result<Launch, std::string> launch =
-      run.server.empty() ? launch_of_file(run.server_file, nodes, config.roles) : launch_of_command(run.server, nodes);
+  Result<Launch, std::string> launch = run.server.empty() ? launch_of_file(run, nodes, config.roles) : launch_of_command(run.server, nodes);
   if (!launch) return launch;
   if (!run.first_server.empty()) launch->processes.front().command = run.first_server;
   if (run.start.first_id != 0) launch->start.first_id = run.start.first_id;
   launch->start.in_order = launch->start.in_order || run.start.in_order;
   launch->start.own_directory = launch->start.own_directory || run.start.own_directory;
+  if (const std::optional<std::string> missing = load_images(*launch, run)) return Unexpected(*missing);
   if (!run.api.empty()) return with_built_in_client(std::move(launch).value(), run);
   if (!run.client.empty()) launch->client = run.client;
   if (launch->client.empty())
     return Unexpected(std::string("the servers need a client: pass --client COMMAND") +
-                      (run.server.empty() ? ", or set \"client\" in the server file" : ""));
+                      (!run.server_file.empty() ? ", or set \"client\" in the server file" : ""));
   return launch;
 }
 
@@ -138,9 +141,12 @@ std::vector<std::string> data_folders_of(const Launch& launch) {
 }
 
 /// Throws std::runtime_error if this machine cannot simulate.
-std::unique_ptr<Runtime> runtime_for(const run::Scenario& config, const SystemRun& run, const RunFolder& folder) {
+std::unique_ptr<Runtime> runtime_for(const run::Scenario& config, const SystemRun& run, const Launch& launch, const RunFolder& folder) {
+  if (run.runtime != RuntimeKind::sim && !launch.containers.empty())
+    throw std::runtime_error("images run only in the simulator; remove --runtime tcp");
   if (run.runtime != RuntimeKind::sim) return real_runtime(folder.path(), config.roles);
-  Result<std::unique_ptr<Runtime>, std::string> made = simulated_runtime(folder.path(), config);
+  Result<std::unique_ptr<Runtime>, std::string> made =
+      simulated_runtime(folder.path(), config, "--runtime tcp", containers_for_simulator(launch));
   if (!made) throw std::runtime_error(made.error());
   return std::move(made).value();
 }
@@ -149,7 +155,7 @@ std::unique_ptr<Runtime> runtime_for(const run::Scenario& config, const SystemRu
 Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& config, const SystemRun& run, const Launch& launch,
                                                       ClientRunHooks hooks) {
   RunFolder folder(run.folder, data_folders_of(launch));
-  const std::unique_ptr<Runtime> made = runtime_for(config, run, folder);
+  const std::unique_ptr<Runtime> made = runtime_for(config, run, launch, folder);
   Runtime& runtime = *made;
   if (!run.servers.api.empty()) hooks.environment.emplace_back(api::kApiVariable, run.servers.api);
   hooks.shares_ids = !run.servers.api.empty();
@@ -162,7 +168,9 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
     const auto fill = [&](const std::string& text, std::size_t node) {
       return filled_in(text, launch, runtime, view_of_node(launch, node));
     };
-    plan_asked_visit({runtime, runtime.now(), launch.cluster().names(), folder.path(), fill, launch.roles});
+    Visited visited{runtime, runtime.now(), launch.cluster().names(), folder.path(), fill, launch.roles};
+    for (const auto& [node, container] : launch.containers) visited.images[node] = container.image.root;
+    plan_asked_visit(visited);
     return record(std::move(initial), std::move(clock));
   };
   FinalChecks checks(runtime, launch, config.liveness);
@@ -248,7 +256,7 @@ std::optional<std::string> mistake_in(const ServersToRun& servers, const run::Sc
     if (std::optional<std::string> wrong = launch->fix(choice)) return wrong;
   }
   const std::optional<std::string> wrong = wrong_placeholder(*launch);
-  return wrong && servers.server.empty() ? servers.server_file + ": " + *wrong : wrong;
+  return wrong && servers.server.empty() ? servers.file_name() + ": " + *wrong : wrong;
 }
 
 Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& config, const SystemRun& run,
@@ -256,7 +264,7 @@ Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& c
   Result<Launch, std::string> launch = launch_of_run(run.servers, config);
   if (!launch) return Unexpected(launch.error());
   RunFolder folder("", data_folders_of(*launch));
-  const std::unique_ptr<Runtime> runtime = runtime_for(config, run, folder);
+  const std::unique_ptr<Runtime> runtime = runtime_for(config, run, *launch, folder);
   const std::unique_ptr<Servers> servers = Servers::make(*runtime, *launch, folder.path(), config);
   std::optional<std::string> failure = servers->start();
   if (failure) failure->insert(0, kNotStarted);

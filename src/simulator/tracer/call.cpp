@@ -213,6 +213,10 @@ void CallTable::handle_if(long number, unsigned argument, std::uint64_t bits, co
   new_row(number) = {handler, true, argument, bits};
 }
 
+void CallTable::handle_in_images(long number, const Handler& handler) {
+  new_row(number) = {.handler = handler, .untraced = true, .is_traced_in_images = true};
+}
+
 void CallTable::leave_untraced(std::initializer_list<long> numbers) {
   for (const long number : numbers) new_row(number).untraced = true;
 }

@@ -182,11 +182,14 @@ class CallTable {
     bool untraced = false;
     unsigned argument = 0;
     std::uint64_t bits = 0;
+    bool is_traced_in_images = false;  ///< overrides `untraced` on hosts that have an image
   };
 
   void handle(std::initializer_list<long> numbers, const Handler& handler);
   /// Handles the call only if the argument has one of these bits set. Otherwise the real kernel executes the call directly.
   void handle_if(long number, unsigned argument, std::uint64_t bits, const Handler& handler);
+  /// Handles the call only on hosts that have an image. Elsewhere the real kernel executes the call directly.
+  void handle_in_images(long number, const Handler& handler);
   /// Lets the real kernel execute these calls directly. They must not block, and must behave the same in every run.
   void leave_untraced(std::initializer_list<long> numbers);
   /// Makes these calls fail with ENOSYS without a warning. Use it where libraries handle ENOSYS by falling back to an older call.

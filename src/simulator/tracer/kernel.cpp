@@ -91,6 +91,11 @@ void Kernel::hold_to_inputs() {
     options_.inputs->variables.try_emplace(name, value ? '"' + *value + '"' : "not set");
   }
   std::vector<std::string> paths = files_->changed_inputs();
+  for (const auto& [id, container] : options_.containers) {
+    std::string& recorded = options_.inputs->images[container.image_name];
+    if (!recorded.empty() && recorded != container.image_id) paths.insert(paths.begin(), "the image " + container.image_name);
+    recorded = container.image_id;
+  }
   paths.resize(std::min(paths.size(), kChangedInputsMax));
   for (const std::string& path : paths) remarks_.push_back(path + " has changed since the original run, so this run may differ");
 }
@@ -105,16 +110,16 @@ std::optional<std::string> Kernel::inherited_variable(const char* name) const {
 }
 
 void Kernel::try_tracing() {
-  const pid_t shell = spawner_.spawn(":", "", {}).id();
+  const pid_t shell = spawner_.spawn({.arguments = {"/bin/sh", "-c", ":"}}).id();
   ::kill(shell, SIGKILL);
   reap(shell);
 }
 
 CallTable Kernel::all_calls() const {
   CallTable table;
-  for (const auto add :
-       {add_time_calls, add_futex_calls, add_process_calls, add_child_calls, add_signal_calls, add_machine_calls, add_descriptor_calls,
-        add_transfer_calls, add_pipe_calls, add_event_calls, add_poll_calls, add_epoll_calls, add_shared_memory_calls})
+  for (const auto add : {add_time_calls, add_futex_calls, add_process_calls, add_child_calls, add_signal_calls, add_machine_calls,
+                         add_credential_calls, add_descriptor_calls, add_transfer_calls, add_pipe_calls, add_event_calls, add_poll_calls,
+                         add_epoll_calls, add_shared_memory_calls})
     add(table);
   network_->add_calls(table);
   files_->add_calls(table);
@@ -131,6 +136,11 @@ std::string Kernel::host_name(HostId id) const {
   if (!has_named_hosts()) return "localhost";
   // The number is above those of all named hosts, so it differs from theirs even if they are called "client" too.
   return id < options_.host_names.size() ? options_.host_names[id] : "client-" + std::to_string(id);
+}
+
+std::string Kernel::own_host_name(HostId id) const {
+  const auto container = options_.containers.find(id);
+  return container == options_.containers.end() || container->second.hostname.empty() ? host_name(id) : container->second.hostname;
 }
 
 HostId Kernel::host_count() const {
@@ -166,13 +176,8 @@ bool Kernel::step() {
   return true;
 }
 
-std::vector<std::string> Kernel::environment_of(const Command& command) const {
-  std::map<std::string, std::string> variables{
-      {"TZ", "UTC"},
-      {"PYTHONDONTWRITEBYTECODE", "1"},                     // a second run would load what the first one compiled
-      {"LSAN_OPTIONS", "detect_leaks=0"},                   // LeakSanitizer would have to trace the program itself
-      {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},  // without RDRAND and RDSEED
-  };
+Variables Kernel::inherited_environment(const Command& command) const {
+  Variables variables;
   for (const char* name : kInheritedVariables) {
     if (std::optional<std::string> value = inherited_variable(name)) variables[name] = *std::move(value);
   }
@@ -184,20 +189,34 @@ std::vector<std::string> Kernel::environment_of(const Command& command) const {
     std::optional<std::string> value = is_of_session(name) ? std::nullopt : inherited_variable(name.c_str());
     if (value) variables.emplace(name, *std::move(value));
   }
+  return variables;
+}
+
+FirstProcess Kernel::first_process_of(const Command& command) {
+  Variables variables{
+      {"TZ", "UTC"},
+      {"PYTHONDONTWRITEBYTECODE", "1"},                     // a second run would load what the first one compiled
+      {"LSAN_OPTIONS", "detect_leaks=0"},                   // LeakSanitizer would have to trace the program itself
+      {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},  // without RDRAND and RDSEED
+  };
+  const bool has_image = options_.containers.contains(command.host);
+  variables.merge(has_image ? Variables{{"HOSTNAME", own_host_name(command.host)}} : inherited_environment(command));
   for (const auto& [name, value] : command.environment) variables[name] = value;
   if (command.has_traps && options_.cores < 3) variables.emplace("GOMAXPROCS", "3");
-  std::vector<std::string> lines;
-  for (const auto& [name, value] : variables) lines.push_back(name + "=" + value);
-  return lines;
+  if (has_image) return files_->first_process_in_image(command, std::move(variables));
+  return {{"/bin/sh", "-c", command.line}, files_->real_path(command.host, command.folder), std::move(variables)};
 }
 
 ProgramId Kernel::start(Command command) {
   network_->set_silent(command.host, false);
-  const Tracee shell = spawner_.spawn(command.line, files_->real_path(command.host, command.folder), environment_of(command));
+  const FirstProcess first = first_process_of(command);
+  const Tracee tracee = spawner_.spawn(first);
   InputEnds input = input_pipe();
-  const auto program = std::make_shared<Program>(Program{++started_, std::move(command), shell.id(), std::move(input.writer), {}});
+  const auto program = std::make_shared<Program>(Program{++started_, std::move(command), tracee.id(), std::move(input.writer), {}});
   programs_.emplace(program->id, program);
-  *processes_.add_first(program, shell).descriptors = {
+  Process& process = processes_.add_first(program, tracee);
+  if (first.in_image) process.credentials = first.in_image->credentials;
+  *process.descriptors = {
       {STDIN_FILENO, {input.reader}}, {STDOUT_FILENO, {output_of(*program, false)}}, {STDERR_FILENO, {output_of(*program, true)}}};
   return program->id;
 }

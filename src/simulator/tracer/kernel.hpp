@@ -80,8 +80,9 @@ class Kernel final : public Simulator {
   [[nodiscard]] Agenda& agenda() { return agenda_; }
   [[nodiscard]] Host& host(HostId id);
   [[nodiscard]] bool has_named_hosts() const { return !options_.host_names.empty(); }
-  /// Returns the name that gethostname(2) reports on a host.
   [[nodiscard]] std::string host_name(HostId id) const;
+  /// Returns the name that gethostname(2) reports on a host. A Container can make it differ from host_name().
+  [[nodiscard]] std::string own_host_name(HostId id) const;
   /// Returns the highest HostId so far, plus one.
   [[nodiscard]] HostId host_count() const;
   [[nodiscard]] Files& files() { return *files_; }
@@ -121,7 +122,8 @@ class Kernel final : public Simulator {
   [[nodiscard]] std::string lasting_change() const;
   [[nodiscard]] std::optional<std::string> inherited_variable(const char* name) const;
   [[nodiscard]] CallTable all_calls() const;
-  [[nodiscard]] std::vector<std::string> environment_of(const Command& command) const;
+  [[nodiscard]] Variables inherited_environment(const Command& command) const;
+  [[nodiscard]] FirstProcess first_process_of(const Command& command);
   [[nodiscard]] std::shared_ptr<Program> program_with(ProgramId id) const;
   [[nodiscard]] std::shared_ptr<Description> output_of(Program& program, bool errors);
   void deliver_output(ProgramId id);

@@ -12,6 +12,7 @@
 #include "src/simulator/tracer/call.hpp"
 #include "src/simulator/tracer/calls/pipes.hpp"
 #include "src/simulator/tracer/idleness.hpp"
+#include "src/simulator/tracer/image/credentials.hpp"
 #include "src/simulator/tracer/refusals.hpp"
 #include "src/simulator/tracer/retries.hpp"
 #include "src/simulator/tracer/tracee.hpp"
@@ -135,6 +136,7 @@ struct Process : std::enable_shared_from_this<Process> {
   Process* parent = nullptr;  ///< null for a program's first process, and for an orphan that nobody has adopted
   std::vector<std::unique_ptr<Thread>> threads;
   std::shared_ptr<Descriptors> descriptors = std::make_shared<Descriptors>();
+  std::optional<Credentials> credentials;  ///< set if its host has an image
 
   std::array<Action, kSignalMax + 1> actions{};
   std::vector<PendingSignal> pending;

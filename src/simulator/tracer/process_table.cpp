@@ -92,6 +92,7 @@ Thread& ProcessTable::add_clone(Thread& parent, pid_t real_id, std::uint64_t fla
   process.parent = &old, process.group = old.group, process.session = old.session, process.actions = old.actions;
   process.descriptors = (flags & CLONE_FILES) != 0 ? old.descriptors : std::make_shared<Descriptors>(*old.descriptors);
   process.breakpoints = (flags & CLONE_VM) != 0 ? old.breakpoints : std::make_shared<Breakpoints>(*old.breakpoints);
+  process.credentials = old.credentials;
   process.exit_signal = static_cast<int>(flags & CSIGNAL);
   process.borrows_memory = (flags & CLONE_VFORK) != 0;
   return *process.threads.front();
@@ -105,6 +106,7 @@ void ProcessTable::executed(Thread& thread) {
   ClockPage::prepare(thread.tracee, process.host);
   process.fresh = true, process.blocks_in_io = false;
   process.aio_contexts.clear();
+  if (process.credentials) process.credentials->keeps_capabilities = false;
   process.breakpoints = std::make_shared<Breakpoints>();
   process.planted_until.reset();
   process.deadly_signals.clear();

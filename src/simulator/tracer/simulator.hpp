@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "src/simulator/tracer/containers.hpp"
 #include "src/simulator/tracer/deadly_signal.hpp"
 #include "src/simulator/tracer/machines.hpp"
 #include "src/simulator/tracer/snapshots.hpp"
@@ -71,7 +72,8 @@ struct Inputs {
   std::map<std::string, std::string> files;  ///< a fingerprint of each file's content or modification time; empty for a missing file
   /// Maps each inherited environment variable to its value in quotes, or to `not set`. Variables with secrets are never recorded.
   std::map<std::string, std::string> variables;
-  std::string processor = {};  ///< the processor architecture, as uname(2) reports it
+  std::string processor = {};                      ///< the processor architecture, as uname(2) reports it
+  std::map<std::string, std::string> images = {};  ///< the id of each image, by name
 };
 
 struct Options {
@@ -103,6 +105,7 @@ struct Options {
   /// each host has its own address, ports and /tmp. If the list is empty, all hosts are called "localhost" and share the ports of one
   /// loopback interface.
   std::vector<std::string> host_names = {};
+  std::map<HostId, Container> containers = {};  ///< the hosts that have an image; they must be in `host_names`
   /// Decides whether an arriving packet may be delivered now. Return nullopt to queue the packet, and all later packets of its connection,
   /// until Simulator::ask_again(). Return any duration to allow delivery. If packets have queued up, that duration is the interval between
   /// their deliveries. The function has the same restrictions as `fate`. If it is not set, packets are never queued.
@@ -138,6 +141,8 @@ struct Command {
   /// Lets traps (traps.hpp) pause the command's threads. Go programs then get a default GOMAXPROCS of at least 3, so that one paused thread
   /// does not block all other goroutines.
   bool has_traps = false;
+  /// Replaces `line` and `folder` if the host has a Container. Such a command inherits no environment variables.
+  ContainerCommand in_container = {};
 };
 
 /// A system call that failed because the simulator does not support something.

@@ -26,10 +26,12 @@ namespace {
 constexpr rlim_t kOpenFilesMax = 16'384, kStackBytes = rlim_t{8} << 20;
 constexpr unsigned long kAskPersonality = 0xffffffff;
 
-/// The exit status of a child that could not become a traced shell.
-enum Obstacle : int { kNoTracing = 101, kNoFolder, kNoFilter, kNoShell, kEmulated };
+/// The exit status of a child that could not become a traced program.
+enum Obstacle : int { kNoTracing = 101, kNoFolder, kNoFilter, kNoProgram, kEmulated, kNoBarrier };
 
-std::vector<sock_filter> filter_of(const CallTable& table) {
+enum class Hosts : std::uint8_t { without_image, with_image };
+
+std::vector<sock_filter> filter_of(const CallTable& table, Hosts hosts) {
   const std::unique_ptr<void, void (*)(scmp_filter_ctx)> context(seccomp_init(SCMP_ACT_TRACE(0)), seccomp_release);
   if (!context) throw Error("this kernel cannot filter system calls with seccomp");
   seccomp_attr_set(context.get(), SCMP_FLTATR_ACT_BADARCH, SCMP_ACT_KILL_PROCESS);
@@ -38,7 +40,7 @@ std::vector<sock_filter> filter_of(const CallTable& table) {
   for (std::size_t number = 0; number < table.rows().size(); ++number) {
     const CallTable::Row& row = table.rows()[number];
     const scmp_arg_cmp without_bits{row.argument, SCMP_CMP_MASKED_EQ, row.bits, 0};
-    if (row.untraced)
+    if (row.untraced && !(row.is_traced_in_images && hosts == Hosts::with_image))
       failed |= seccomp_rule_add_array(context.get(), SCMP_ACT_ALLOW, static_cast<int>(number), row.bits != 0 ? 1 : 0, &without_bits);
   }
   const int file = memfd_create("filter", MFD_CLOEXEC);
@@ -59,9 +61,10 @@ void set_limit(int resource, rlim_t most) {
 }
 
 /// Between fork and exec only calls that are safe in a signal handler are made. All that a program inherits is set to fixed values.
-[[noreturn]] void become_shell(pid_t parent, const char* folder, const sock_fprog& filter, char* const* words, char* const* environment) {
+[[noreturn]] void become_program(pid_t parent, const FirstProcess& first, const sock_fprog& filter, char* const* words,
+                                 char* const* environment) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);  // until PTRACE_O_EXITKILL holds
-  if (getppid() != parent) _exit(kNoShell);
+  if (getppid() != parent) _exit(kNoProgram);
   setpgid(0, 0);
   const Process::Action usual[2];  // the kernel's struct sigaction; glibc's function refuses its own two signals
   const std::uint64_t no_signals = 0;
@@ -69,7 +72,8 @@ void set_limit(int resource, rlim_t most) {
   syscall(SYS_rt_sigprocmask, SIG_SETMASK, &no_signals, nullptr, sizeof no_signals);
   if (ptrace(PTRACE_TRACEME, 0, nullptr, nullptr) != 0) _exit(errno == ENOSYS ? kEmulated : kNoTracing);
   kill(getpid(), SIGSTOP);
-  if (*folder != '\0' && chdir(folder) != 0) _exit(kNoFolder);
+  if (!first.folder.empty() && chdir(first.folder.c_str()) != 0) _exit(kNoFolder);
+  if (first.in_image && first.in_image->barrier && !first.in_image->barrier->enforce()) _exit(kNoBarrier);
   close_range(0, ~0U, 0);
   for (int stream = 0; stream < 3; ++stream) open("/dev/null", O_RDWR);
   umask(022);
@@ -82,8 +86,15 @@ void set_limit(int resource, rlim_t most) {
   personality(ADDR_NO_RANDOMIZE);
   prctl(PR_SET_TSC, PR_TSC_SIGSEGV);
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 || prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) != 0) _exit(kNoFilter);
-  execve(words[0], words, environment);
-  _exit(kNoShell);
+  execve(first.in_image ? first.in_image->executable->path().c_str() : words[0], words, environment);
+  _exit(kNoProgram);
+}
+
+std::vector<char*> pointers_to(std::vector<std::string>& texts) {
+  std::vector<char*> pointers;
+  for (std::string& text : texts) pointers.push_back(text.data());
+  pointers.push_back(nullptr);
+  return pointers;
 }
 
 std::string why_no_tracing() {
@@ -98,7 +109,7 @@ std::string why_no_tracing() {
   return "a security policy forbids ptrace; a container may need --cap-add SYS_PTRACE";
 }
 
-[[noreturn]] void refuse_spawn(int status, const std::string& folder) {
+[[noreturn]] void refuse_spawn(int status, const FirstProcess& first) {
   switch (WIFEXITED(status) ? WEXITSTATUS(status) : 0) {
     case kEmulated:
       throw Error("the simulator cannot run, because programs may not be traced here: this " + std::string(processor::kName) +
@@ -106,16 +117,18 @@ std::string why_no_tracing() {
                   "machine's processor "
                   "(docs/install.md)");
     case kNoTracing: throw Error("the simulator cannot run, because programs may not be traced here: " + why_no_tracing());
-    case kNoFolder: throw Error("a program cannot start in " + folder);
+    case kNoFolder: throw Error("a program cannot start in " + first.folder);
+    case kNoBarrier: throw Error("the kernel rejected the Landlock rules for a program in an image");
     case kNoFilter:
       throw Error("the simulator cannot run, because programs may not be traced here: the kernel rejected the simulator's seccomp filter");
-    default: throw Error("/bin/sh cannot be started in the simulator");
+    default: throw Error(first.arguments.front() + " cannot be started in the simulator");
   }
 }
 
 }  // namespace
 
-Spawner::Spawner(const CallTable& table, Watchdog& watchdog) : watchdog_(watchdog), filter_(filter_of(table)) {
+Spawner::Spawner(const CallTable& table, Watchdog& watchdog)
+    : table_(table), watchdog_(watchdog), filter_(filter_of(table, Hosts::without_image)) {
   prctl(PR_GET_CHILD_SUBREAPER, &subreaper_before_);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   take_core();
@@ -158,31 +171,31 @@ bool Spawner::fixes_addresses() {
   return allowed;
 }
 
-Tracee Spawner::spawn(std::string line, const std::string& folder, std::vector<std::string> environment) {
-  std::string shell = "/bin/sh", option = "-c";
-  char* const words[] = {shell.data(), option.data(), line.data(), nullptr};
-  std::vector<char*> variables;
-  for (std::string& variable : environment) variables.push_back(variable.data());
-  variables.push_back(nullptr);
-  const sock_fprog filter{static_cast<unsigned short>(filter_.size()), filter_.data()};
+Tracee Spawner::spawn(const FirstProcess& first) {
+  std::vector<std::string> arguments = first.arguments, environment;
+  for (const auto& [name, value] : first.environment) environment.push_back(std::string(name).append("=").append(value));
+  const std::vector<char*> words = pointers_to(arguments), variables = pointers_to(environment);
+  if (first.in_image && filter_in_images_.empty()) filter_in_images_ = filter_of(table_, Hosts::with_image);
+  std::vector<sock_filter>& instructions = first.in_image ? filter_in_images_ : filter_;
+  const sock_fprog filter{static_cast<unsigned short>(instructions.size()), instructions.data()};
   const pid_t parent = getpid(), child = fork();
-  if (child == 0) become_shell(parent, folder.c_str(), filter, words, variables.data());
+  if (child == 0) become_program(parent, first, filter, words.data(), variables.data());
   if (child < 0) throw Error(std::string("no process: ") + std::strerror(errno));
 
   int status = 0;
   while (waitpid(child, &status, __WALL) < 0 && errno == EINTR) {
   }
-  if (!WIFSTOPPED(status)) refuse_spawn(status, folder);
+  if (!WIFSTOPPED(status)) refuse_spawn(status, first);
   Tracee tracee(watchdog_, child, child, child);
   tracee.set_options();
   while (status >> 16 != PTRACE_EVENT_EXEC) {
     status = tracee.run(0);
-    if (!WIFSTOPPED(status)) refuse_spawn(status, folder);
+    if (!WIFSTOPPED(status)) refuse_spawn(status, first);
   }
   if (char byte = 0; !tracee.read(tracee.stack_pointer(), &byte, 1)) {
     kill(child, SIGKILL);
     reap(child);
-    if (tracee.stack_pointer() == 0) refuse_spawn(W_EXITCODE(kEmulated, 0), folder);  // the kernel has no such registers
+    if (tracee.stack_pointer() == 0) refuse_spawn(W_EXITCODE(kEmulated, 0), first);  // the kernel has no such registers
     throw Error(
         "the simulator cannot run, because programs may not be traced here: a security policy forbids process_vm_readv; a container may "
         "need --cap-add SYS_PTRACE");

@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "adapters/json/configuration_text.hpp"
+#include "src/simulator/servers/server_file.hpp"
 #include "src/support/json/members.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/secrets.hpp"
@@ -17,8 +17,8 @@ namespace clio::gate {
 namespace {
 
 /// A file that cannot be read adds nothing. Its runs say what is wrong with it.
-void describe_server_file(const std::string& path, Described& parts) try {
-  const Result<std::string, std::string> text = configuration_text(path);
+void describe_server_file(const ServersToRun& servers, Described& parts) try {
+  const Result<std::string, std::string> text = server_file_text(servers);
   if (!text) return;
   const Secrets secrets(*text);
   const nlohmann::ordered_json leaves = parsed(*text).flatten();
@@ -32,13 +32,14 @@ void describe_server_file(const std::string& path, Described& parts) try {
 }
 
 void describe_servers(const ServersToRun& servers, Described& parts) {
-  // `reads` is a setting.
-  const auto& [system, at, login, reads, server, server_file, client, api, first_server, start, choose, leader, path, key_prefix, finally] =
-      servers;
+  // `reads` is a setting. The translation shows the rest of `compose`, and the images are the programs under test.
+  const auto& [system, at, login, reads, server, server_file, client, api, first_server, start, choose, leader, path, key_prefix, finally,
+               compose, images, translation, image_ids] = servers;
   parts.insert({{"system", system},
                 {"at", at},
                 {"server", server},
                 {"server_file", server_file},
+                {"compose", joined(compose.files, ", ")},
                 {"client", client},
                 {"api", api},
                 {"first_server", first_server},
@@ -51,7 +52,7 @@ void describe_servers(const ServersToRun& servers, Described& parts) {
                 {"key_prefix", key_prefix.value_or("")}});
   for (const auto& [name, command] : finally) parts["finally/" + name] = command;
   parts.insert(login.begin(), login.end());
-  if (!server_file.empty()) describe_server_file(server_file, parts);
+  if (servers.has_file()) describe_server_file(servers, parts);
 }
 
 void describe_settings(const TestDescription& test, Described& parts) {

@@ -91,8 +91,8 @@ void read_availability(Members& subject, Case& one) {
 bool has_own_checks(const Case& one) {
   if (!one.is(kStartedServers)) return false;
   if (!one.servers().finally.empty() || !one.expect.fail_on.empty() || one.expect.rules != LogRules()) return true;
-  if (one.servers().server_file.empty()) return false;
-  const Result<ServerFileOutline, std::string> outline = outline_of_file(one.servers().server_file);
+  if (!one.servers().has_file()) return false;
+  const Result<ServerFileOutline, std::string> outline = outline_of_file(one.servers());
   return !outline || outline->has_checks;
 }
 

@@ -63,10 +63,10 @@ class SubjectReader {
     const std::string protocol = subject_.text("protocol"), command = subject_.text("command"), maelstrom = subject_.text("maelstrom");
     ServersToRun servers = servers_named();
     const std::vector<std::string> named{
-        protocol, command, maelstrom, servers.system, servers.server, servers.server_file, servers.are_own() ? "" : servers.client};
+        protocol, command, maelstrom, servers.system, servers.server, servers.file_name(), servers.are_own() ? "" : servers.client};
     if (std::ranges::count(named, "") + 1 != std::ssize(named))
-      throw WrongMember{where_ +
-                        " must have exactly one of the fields protocol, command, client, system, server, server_file and maelstrom"};
+      throw WrongMember{
+          where_ + " must have exactly one of the fields protocol, command, client, system, server, server_file, compose and maelstrom"};
     if (const std::optional<std::string> objection = objection_to(servers, spelling_of_members()))
       throw WrongMember{where_ + ": " + *objection};
     if (!maelstrom.empty())
@@ -82,6 +82,20 @@ class SubjectReader {
     return test;
   }
 
+  [[nodiscard]] std::vector<std::string> one_or_more(const std::string& member) {
+    const Json* const value = subject_.find(member);
+    return value != nullptr && value->is_string() ? std::vector{subject_.required_text(member)} : subject_.texts(member);
+  }
+
+  [[nodiscard]] compose::Request compose_named() {
+    compose::Request request{.files = one_or_more("compose"), .without = one_or_more("without"), .once = one_or_more("once")};
+    for (const auto& [service, role] : named_values(subject_.find("role"), subject_.path("role"))) {
+      if (!role.is_string()) expected(subject_.path("role") + "." + service, role, "the name of a role");
+      request.roles.push_back(service + "=" + role.get<std::string>());
+    }
+    return request;
+  }
+
   [[nodiscard]] ServersToRun servers_named() {
     ServersToRun servers{.system = subject_.text("system"),
                          .at = subject_.text("at"),
@@ -92,7 +106,9 @@ class SubjectReader {
                          .start = start_options_in(subject_),
                          .leader = subject_.text("leader"),
                          .path = shared_.path,
-                         .finally = final_checks_in(subject_)};
+                         .finally = final_checks_in(subject_),
+                         .compose = compose_named(),
+                         .images = one_or_more("images")};
     if (const Json* const api = subject_.find("api")) servers.api = json_of(api::api_in(Members(*api, subject_.path("api")))).dump();
     for (std::string member : {"user", "password_file", "tls_ca", "tls_cert", "tls_key"}) {
       const std::string value = subject_.text(member);

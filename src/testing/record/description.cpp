@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "src/simulator/run/time_units.hpp"
+#include "src/simulator/servers/node_images.hpp"
 #include "src/simulator/servers/server_file.hpp"
 #include "src/support/text/server_urls.hpp"
 
@@ -12,7 +13,7 @@ namespace {
 
 /// A gate's results can be read without its server file. So only a run says what is wrong with that.
 void take_outline(const ServersToRun& servers, TestDescription& test) {
-  const Result<ServerFileOutline, std::string> outline = outline_of_file(servers.server_file, servers.choose);
+  const Result<ServerFileOutline, std::string> outline = outline_of_file(servers);
   test.own_faults = outline ? std::optional(outline->faults) : std::nullopt;
   if (!outline || outline->roles.empty()) return;
   test.scenario.roles = outline->roles;
@@ -44,7 +45,10 @@ TestDescription description_of(ServersToRun servers, std::optional<RuntimeKind> 
   const RuntimeKind usual = servers.are_own() ? RuntimeKind::sim : RuntimeKind::tcp;
   TestDescription test{.runtime = servers.are_started() ? runtime.value_or(usual) : RuntimeKind::tcp,
                        .scenario = servers.are_started() ? default_system_config() : default_client_config()};
-  if (!servers.server_file.empty()) take_outline(servers, test);
+  if (servers.has_file()) {
+    pin_inputs(servers);
+    take_outline(servers, test);
+  }
   test.what = std::move(servers);
   return test;
 }

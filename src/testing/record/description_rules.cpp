@@ -92,6 +92,8 @@ bool takes(const TestDescription& test, std::string_view name) {
 std::string why_not_taken(const TestDescription& test, std::string_view name, const Spelling& spelling) {
   const TestMember member = member_called(name);
   const std::string own(spelling.kinds.at(static_cast<std::size_t>(std::countr_zero(test.kind()))));
+  if (name == "nodes" && test.is(kOwnServers) && test.servers().compose.is_used())
+    return "cannot be used with a Compose file, which determines the nodes";
   if (name == "nodes" && !test.scenario.roles.empty())
     return "cannot be used with a server file that has roles; to set a node count, use " + spelling.name("choose") +
            " with a value for \"" + test.scenario.roles.front().name + ".nodes\"";
@@ -107,7 +109,14 @@ std::string why_not_taken(const TestDescription& test, std::string_view name, co
 
 std::optional<std::string> objection_to(const ServersToRun& servers, const Spelling& spelling) {
   const auto& name = spelling.name;
-  const std::string own = name(servers.server.empty() ? "server_file" : "server");
+  const std::string own = name(!servers.server.empty() ? "server" : servers.server_file.empty() ? "compose" : "server_file");
+  if (servers.compose.is_used() && (!servers.server.empty() || !servers.server_file.empty()))
+    return own + " and " + name("compose") + " cannot be used together";
+  for (const auto& [member, values] :
+       {std::pair("without", &servers.compose.without), {"once", &servers.compose.once}, {"role", &servers.compose.roles}}) {
+    if (!values->empty() && !servers.compose.is_used()) return name(member) + " requires " + name("compose");
+  }
+  if (!servers.images.empty() && !servers.has_file()) return name("images") + " requires " + name("compose") + " or " + name("server_file");
   if (!servers.server.empty() && !servers.server_file.empty())
     return own + " and " + name("server_file") + " cannot be used together; move the command into the file";
   if (servers.are_own() && !servers.system.empty())

@@ -14,11 +14,15 @@ namespace clio::run {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FewerRounds, world_seed, rounds)
 }  // namespace clio::run
 
+namespace clio::compose {
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Request, files, without, once, roles)
+}  // namespace clio::compose
+
 namespace clio {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StartOptions, first_id, in_order, own_directory)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServersToRun, system, at, login, server, server_file, client, api, first_server, start, choose, leader,
-                                   path, finally)
+                                   path, finally, compose, images, translation, image_ids)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LogRules, agree, never_falls)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RecordOutputs, history, trace, tested, pcap, folder, record)
 

@@ -49,6 +49,14 @@ std::string options_of(const TestDescription& test, const run::Scenario& usual, 
   };
   if (!servers.server.empty()) add("server", servers.server);
   if (!servers.server_file.empty()) add("server-file", servers.server_file);
+  const compose::Request& compose = servers.compose;
+  for (const auto& [name, values] : {std::pair("compose", &compose.files),
+                                     {"without", &compose.without},
+                                     {"once", &compose.once},
+                                     {"role", &compose.roles},
+                                     {"images", &servers.images}}) {
+    for (const std::string& value : *values) add(name, value);
+  }
   if (!servers.client.empty()) add("client", servers.client);
   if (!servers.api.empty()) add("client-api", servers.api);
   if (!servers.first_server.empty()) add("first-server", servers.first_server);

@@ -5,8 +5,8 @@
 #include "src/testing/subjects/servers.hpp"
 
 #include "adapters/input/temporary.hpp"
-#include "adapters/json/configuration_text.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "src/simulator/servers/server_file.hpp"
 #include "src/simulator/servers/system_run.hpp"
 #include "src/support/text/secrets.hpp"
 #include "src/testing/record/replay_options.hpp"
@@ -177,7 +177,7 @@ void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& 
   fs::copy(data / "logs", folder / traits().files.logs, fs::copy_options::recursive | fs::copy_options::overwrite_existing);
   // `clio record` hides the passwords in its logs only when it ends well, and not in a run from a snapshot.
   const ServersToRun& run = servers();
-  const Result<std::string, std::string> commands = run.server_file.empty() ? run.server + run.system : configuration_text(run.server_file);
+  const Result<std::string, std::string> commands = run.has_file() ? server_file_text(run) : run.server + run.system;
   hide_secrets_in_logs(folder / traits().files.logs, {run.client, run.api, run.first_server, commands ? *commands : ""});
 }
 
@@ -199,7 +199,7 @@ Replay ServersSubject::replay(const Scenario& scenario, const std::string& file,
 
 Subject::Description ServersSubject::describe(std::optional<std::uint64_t> seed) const {
   const ServersToRun shown = without_passwords(worlds_.test()).servers();
-  std::string command = shown.system + shown.server + shown.server_file;
+  std::string command = shown.system + shown.server + shown.file_name();
   if (!shown.at.empty()) command = "--system " + shell_quoted(shown.system) + " --at " + shell_quoted(shown.at) + shown.login_options();
   std::string fixed_choices;
   for (const std::string& choice : shown.choose) fixed_choices.append(" --choose ").append(shell_quoted(choice));

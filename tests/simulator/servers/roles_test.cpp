@@ -30,9 +30,9 @@ class RolesOfServers : public testing::Test {
  protected:
   [[nodiscard]] Result<Launch, std::string> launch_of(const std::string& text) const {
     const std::string path = folder_.write("other.json", text);
-    const Result<ServerFileOutline, std::string> outline = outline_of_file(path);
+    const Result<ServerFileOutline, std::string> outline = outline_of_file({.server_file = path});
     if (!outline) return Unexpected(outline.error());
-    return launch_of_file(path, std::max<std::size_t>(1, nodes_in(outline->roles)), outline->roles);
+    return launch_of_file({.server_file = path}, std::max<std::size_t>(1, nodes_in(outline->roles)), outline->roles);
   }
   [[nodiscard]] Scenario under(const std::string& faults) const {
     TestDescription test = test_;

@@ -22,9 +22,9 @@ class ServerFiles : public testing::Test {
  protected:
   Result<Launch, std::string> read(const std::string& text) {
     const std::string path = folder_.write("servers.json", text);
-    const Result<ServerFileOutline, std::string> outline = outline_of_file(path);
+    const Result<ServerFileOutline, std::string> outline = outline_of_file({.server_file = path});
     const run::Roles roles = outline ? outline->roles : run::Roles();
-    return launch_of_file(path, roles.empty() ? 2 : nodes_in(roles), roles);
+    return launch_of_file({.server_file = path}, roles.empty() ? 2 : nodes_in(roles), roles);
   }
   std::string refusal(const std::string& text) {
     const Result<Launch, std::string> launch = read(text);

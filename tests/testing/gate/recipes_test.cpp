@@ -38,8 +38,9 @@ TEST(ShippedRecipes, HaveTwoGatesOfSwarmsThatTheirPagesDescribe) {
     const bool knows_losses = !recipe->name().starts_with("starter-") && !recipe->name().ends_with("-upgrade");
     if (knows_losses || exists(folder / Recipe::kLosses)) expect_usable_gate(folder / Recipe::kLosses, page);
     if (!exists(folder / "servers.json")) continue;
-    const run::Roles roles = outline_of_file(folder / "servers.json").value().roles;
-    const Result<Launch, std::string> launch = launch_of_file(folder / "servers.json", roles.empty() ? 3 : nodes_in(roles), roles);
+    const run::Roles roles = outline_of_file({.server_file = folder / "servers.json"}).value().roles;
+    const Result<Launch, std::string> launch =
+        launch_of_file({.server_file = folder / "servers.json"}, roles.empty() ? 3 : nodes_in(roles), roles);
     EXPECT_TRUE(launch) << launch.error();
   }
   EXPECT_EQ(recipes, 22U);

@@ -36,7 +36,7 @@ Outcome tell_system_info(Call& call) {
 Outcome tell_names(Call& call) {
   utsname names{"Linux", "", "6.1.0", "#1", "", ""};
   processor::kName.copy(names.machine, sizeof names.machine - 1);
-  call.kernel().host_name(call.host().id).copy(names.nodename, sizeof names.nodename - 1);
+  call.kernel().own_host_name(call.host().id).copy(names.nodename, sizeof names.nodename - 1);
   call.put(call.argument(0), names);
   return answer(0);
 }
@@ -54,6 +54,7 @@ Outcome limits_call(Call& call) {
 }
 
 Outcome capabilities_call(Call& call) {
+  if (call.process().credentials) return emulate_capabilities(call);
   const Address place = call.argument(0) + offsetof(__user_cap_header_struct, pid);
   const int named = call.get<int>(place);
   call.put(place, 0);
@@ -83,9 +84,7 @@ void add_machine_calls(CallTable& table) {
 
   table.handle({SYS_prlimit64}, limits_call);
   table.handle({SYS_capget, SYS_capset}, capabilities_call);
-  table.leave_untraced({SYS_getrlimit, SYS_setrlimit, SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid, SYS_getresuid, SYS_getresgid,
-                        SYS_getgroups, SYS_setuid, SYS_setgid, SYS_setreuid, SYS_setregid, SYS_setresuid, SYS_setresgid, SYS_setgroups,
-                        SYS_setfsuid, SYS_setfsgid});
+  table.leave_untraced({SYS_getrlimit, SYS_setrlimit});
 
   table.leave_untraced(
       {SYS_brk, SYS_munmap, SYS_mremap, SYS_mprotect, SYS_madvise, SYS_mincore, SYS_pkey_alloc, SYS_pkey_free, SYS_pkey_mprotect});

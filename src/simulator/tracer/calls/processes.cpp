@@ -1,11 +1,10 @@
 // A process about itself: its ids, its group, execve, exit and prctl.
+#include <fcntl.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #include <cerrno>
-#include <filesystem>
-#include <fstream>
 
 #include "src/simulator/tracer/calls/families.hpp"
 #include "src/simulator/tracer/calls/futex.hpp"
@@ -26,50 +25,63 @@ Process& process_named(const Call& call) {
   throw Failure{ESRCH};
 }
 
-/// The interpreter and its one optional argument, as execve(2) reads them from a first line with "#!". Empty for any other file.
-std::vector<std::string> interpreter_of(const std::string& file) {
-  constexpr std::size_t kFirstLineMax = 256;
-  if (std::error_code error; !std::filesystem::is_regular_file(file, error) || access(file.c_str(), X_OK) != 0) return {};
-  std::string line(kFirstLineMax, '\0');
-  std::ifstream(file, std::ios::binary).read(line.data(), kFirstLineMax);
-  if (!line.starts_with("#!") || line.find('\n') == std::string::npos) return {};
-  line.erase(line.find_last_not_of(" \t\n", line.find('\n')) + 1);
-  line.erase(0, line.find_first_not_of(" \t", 2));
-  const std::size_t end = line.find_first_of(" \t");
-  if (line.empty()) return {};
-  if (end == std::string::npos) return {line};
-  return {line.substr(0, end), line.substr(line.find_first_not_of(" \t", end))};
+/// Returns a copy of the argument list in which `words` replace the first argument. Returns 0 if the copy would not fit into the scratch
+/// space.
+Address with_first_arguments(Call& call, const std::vector<std::string>& words, Address list) {
+  constexpr std::size_t kArgumentsMax = 1024;
+  std::vector<Address> copy;
+  for (const std::string& word : words) copy.push_back(call.scratch(word));
+  const bool is_empty = list == 0 || call.get<Address>(list) == 0;
+  for (Address next = list + sizeof(Address); copy.back() != 0; next += sizeof(Address)) {
+    if (copy.size() == kArgumentsMax) return 0;
+    copy.push_back(is_empty ? 0 : call.get<Address>(next));
+  }
+  return call.scratch({reinterpret_cast<const char*>(copy.data()), copy.size() * sizeof(Address)});
 }
 
 /// The kernel would name a script by its real path. Starting the interpreter here lets it keep the name by which it was called.
 void start_interpreter_instead(Call& call, const std::string& script, std::array<std::uint64_t, 6>& arguments) {
-  constexpr std::size_t kArgumentsMax = 512;  // more would not fit into the scratch space
   Files& files = call.kernel().files();
-  const std::vector<std::string> interpreter = interpreter_of(files.real_path(call, script));
-  if (interpreter.empty() || arguments[1] == 0 || call.get<Address>(arguments[1]) == 0) return;
-  std::vector<Address> words;
-  for (const std::string& word : interpreter) words.push_back(call.scratch(word));
-  words.push_back(call.argument(0));
-  for (Address next = arguments[1] + sizeof(Address); words.back() != 0; next += sizeof(Address)) {
-    if (words.size() == kArgumentsMax) return;
-    words.push_back(call.get<Address>(next));
-  }
-  arguments[0] = call.scratch(files.path_to_execute(call, interpreter.front()));
-  arguments[1] = call.scratch({reinterpret_cast<const char*>(words.data()), words.size() * sizeof(Address)});
+  std::vector<std::string> words = interpreter_of(files.real_path(call, script, Use::reads));
+  if (words.empty()) return;
+  words.push_back(script);
+  const Address list = with_first_arguments(call, words, arguments[1]);
+  if (list == 0) return;
+  arguments[0] = call.scratch(files.path_to_execute(call, words.front()));
+  arguments[1] = list;
 }
 
-Outcome execute_program(Call& call) {
+long execute_on_machine(Call& call) {
   const std::size_t path = call.number() == SYS_execve ? 0 : 1;
   std::array<std::uint64_t, 6> arguments = call.arguments();
   const std::string seen = call.text(arguments[path]), executed = call.kernel().files().path_to_execute(call, seen);
   arguments[path] = call.scratch(executed);
   if (call.number() == SYS_execve && executed != seen && executed.starts_with('/')) start_interpreter_instead(call, seen, arguments);
-  const long result = call.execute(call.number(), arguments);
+  return call.execute(call.number(), arguments);
+}
+
+long execute_in_image(Call& call) {
+  const std::size_t path = call.number() == SYS_execve ? 0 : 1;
+  std::string name = call.text(call.argument(path));
+  if (call.number() == SYS_execveat && !name.starts_with('/') && call.integer(0) != AT_FDCWD)
+    name = "/proc/self/fd/" + std::to_string(call.integer(0)) + (name.empty() ? "" : "/" + name);
+  const std::unique_ptr<Executable> executable = call.kernel().files().executable_in_image(call, name);
+  Address list = call.argument(path + 1);
+  if (!executable->first_arguments().empty()) {
+    list = with_first_arguments(call, executable->first_arguments(), list);
+    if (list == 0) return -E2BIG;
+  }
+  return call.execute(SYS_execve, {call.scratch(executable->path()), list, call.argument(path + 2)});
+}
+
+Outcome execute_program(Call& call) {
+  const long result = call.process().credentials ? execute_in_image(call) : execute_on_machine(call);
   if (result == 0) call.kernel().processes().executed(call.thread());
   return answer(result);
 }
 
 Outcome control_process(Call& call) {
+  if (const std::optional<Outcome> outcome = call.process().credentials ? control_capabilities(call) : std::nullopt) return *outcome;
   switch (call.integer(0)) {
     case PR_SET_PDEATHSIG:
       if (call.argument(1) > Process::kSignalMax) return fail(EINVAL);

@@ -14,7 +14,9 @@
 #include "src/simulator/tracer/files/file_watches.hpp"
 #include "src/simulator/tracer/files/inodes.hpp"
 #include "src/simulator/tracer/files/input_watch.hpp"
+#include "src/simulator/tracer/files/lookup.hpp"
 #include "src/simulator/tracer/files/paths.hpp"
+#include "src/simulator/tracer/image/root.hpp"
 
 namespace clio::tracer {
 
@@ -54,6 +56,16 @@ struct FileSystem {
   /// Like the overload above, but also translates a relative path that leads into /tmp, such as "../tmp/x", because each host may have its
   /// own /tmp. `folder` is the descriptor of the directory at which a relative path starts.
   [[nodiscard]] std::string real_path(const Call& call, int folder, std::string_view seen);
+  /// Translates a real path that the kernel reports to the path that programs on this host see.
+  [[nodiscard]] std::string seen_path(HostId host, std::string_view real);
+  /// Returns null unless the host has an image.
+  [[nodiscard]] Root* root_of(HostId host);
+  /// Call this when a program opens a file for reading. `path` is the tracer's path to the file.
+  void reads(HostId host, const std::string& path);
+  /// Call this for every file that a program creates. If the host has an image, gives the file its usable_mode().
+  void keep_usable(HostId host, const FoundFile& file);
+  /// Returns the real path of a world-writable directory in Paths::shared_memory(), and creates the directory if necessary.
+  [[nodiscard]] std::string folder_in_memory(const std::string& name);
 
   const Options options;
   Paths paths;
@@ -64,12 +76,12 @@ struct FileSystem {
   std::uint64_t name_changes = 0;  ///< the number of directory entries created or removed so far
 
  private:
-  /// Returns the real path of a world-writable directory in Paths::shared_memory(), and creates the directory if necessary.
-  [[nodiscard]] std::string folder_in_memory(const std::string& name);
+  void add_root(HostId host, const Container& container);
 
   Agenda& agenda_;
   std::uint64_t seed_ = options.seed;
   std::map<HostId, Disk> disks_;
+  std::map<HostId, Root> roots_;
   std::map<std::string, HostId> written_outside_;  ///< paths written outside the data directory, with the first host that wrote each
 };
 
@@ -81,8 +93,6 @@ struct PathArgument {
   int folder = kNone;  ///< the index of the `dirfd` argument (the base directory of a relative path)
   int path = 0;        ///< the index of the path
 };
-
-enum class Links : std::uint8_t { follow, keep };
 
 /// The file or other object that a program's path or descriptor refers to.
 struct Place {
@@ -113,9 +123,15 @@ struct Place {
 };
 
 /// Translates the call's path argument to a real path, and reads the file's status. An empty path is an error unless `flags` includes
-/// AT_EMPTY_PATH.
-[[nodiscard]] Place find_place(FileSystem& files, const Call& call, PathArgument argument, Links links, int flags = 0);
+/// AT_EMPTY_PATH. On a host with an image, a path that cannot be resolved throws Failure, so that it never reaches the kernel.
+[[nodiscard]] Place find_place(FileSystem& files, const Call& call, PathArgument argument, Links links, Use use, int flags = 0);
+/// Resolves an absolute path if the simulator provides the file, as it does for /proc/stat and /etc/hosts.
+[[nodiscard]] std::optional<Place> system_place(FileSystem& files, const Call& call, const std::string& given, Links links);
+/// The JVM keeps counters in a file that is named after its process id, which all runs share. If that file is hidden, it uses memory.
+[[nodiscard]] inline bool is_jvm_counters(std::string_view path) { return path.starts_with("/tmp/hsperfdata_"); }
 [[nodiscard]] Place place_of_descriptor(const Call& call, int descriptor);
+/// Returns the path by which a program reaches the file behind its own descriptor, which may also be AT_FDCWD.
+[[nodiscard]] std::string link_to_descriptor(int descriptor);
 /// Returns the call's arguments, with the path replaced by `place.path`.
 [[nodiscard]] std::array<std::uint64_t, 6> arguments_for(Call& call, PathArgument argument, const Place& place);
 /// Lets the real kernel execute the call on `place`.
@@ -134,6 +150,11 @@ struct Place {
 [[nodiscard]] std::optional<std::string> system_text(FileSystem& files, const Call& call, std::string_view path);
 /// Resolves a path under /proc that system_text() does not provide (process_place.cpp).
 [[nodiscard]] Place place_in_proc(FileSystem& files, const Call& call, std::string_view path, Links links);
+
+// image/image_place.cpp. `folder` is the descriptor at which a relative path starts. Precondition: the calling host has an image.
+[[nodiscard]] Root::Resolved resolve_in_image(FileSystem& files, const Call& call, int folder, const std::string& path, Links links,
+                                              Use use);
+[[nodiscard]] Place place_in_image(FileSystem& files, const Call& call, int folder, const std::string& path, Links links, Use use);
 
 // core_texts.cpp
 /// Returns the list of CPU cores as a range, such as "0-2".

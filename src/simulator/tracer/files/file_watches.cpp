@@ -139,7 +139,8 @@ Outcome add_inotify_watch(FileSystem& files, Call& call) {
   const auto mask = static_cast<std::uint32_t>(call.argument(2));
   if (mask == 0) return fail(EINVAL);
   Inotify& instance = inotify_of(call);
-  const Place place = find_place(files, call, {.path = 1}, (mask & IN_DONT_FOLLOW) != 0 ? Links::keep : Links::follow);
+  // In an image, the watch must be on the copy that later calls will change.
+  const Place place = find_place(files, call, {.path = 1}, (mask & IN_DONT_FOLLOW) != 0 ? Links::keep : Links::follow, Use::writes);
   if (place.error != 0) return fail(place.error);
   if ((mask & IN_ONLYDIR) != 0 && !S_ISDIR(place.status.st_mode)) return fail(ENOTDIR);
   return instance.add_watch(place.outside.empty() ? call.text(call.argument(1)) : resolved_path(place.outside), mask);

@@ -12,6 +12,7 @@ namespace clio::tracer {
 namespace {
 
 constexpr std::string_view kTemporaryFolder = "/tmp";
+constexpr const char* kLinksToPrograms = "programs";
 
 /// Whether a path leads into a named host's own /tmp. The folders and files of the real /tmp stay visible, because they may be the user's
 /// programs or data.
@@ -51,7 +52,29 @@ class SimulatedFiles final : public Files {
   }
 
   [[nodiscard]] std::string real_path(HostId host, std::string_view seen) override { return files_.real_path(host, seen); }
-  [[nodiscard]] std::string real_path(const Call& call, std::string_view seen) override { return files_.real_path(call, AT_FDCWD, seen); }
+
+  [[nodiscard]] std::string real_path(const Call& call, std::string_view seen, Use use) override {
+    if (files_.root_of(call.host().id) == nullptr) return files_.real_path(call, AT_FDCWD, seen);
+    const Place place = place_in_image(files_, call, AT_FDCWD, std::string(seen), use == Use::names ? Links::keep : Links::follow, use);
+    if (place.kind != Place::Kind::real) throw Failure{EACCES};
+    return place.path;
+  }
+
+  [[nodiscard]] std::unique_ptr<Executable> executable_in_image(const Call& call, const std::string& name) override {
+    const auto resolve = [&](const std::string& path) {
+      Root::Resolved resolved = resolve_in_image(files_, call, AT_FDCWD, path, Links::follow, Use::reads);
+      // A program may be an open file without a name.
+      if (resolved.real.empty()) resolved.real = place_in_image(files_, call, AT_FDCWD, path, Links::follow, Use::reads).outside;
+      files_.reads(call.host().id, resolved.real);
+      return resolved;
+    };
+    return std::make_unique<Executable>(*files_.root_of(call.host().id), name, resolve, files_.folder_in_memory(kLinksToPrograms));
+  }
+
+  [[nodiscard]] FirstProcess first_process_in_image(const Command& command, Variables environment) override {
+    return first_process_in(*files_.root_of(command.host), command.in_container, std::move(environment),
+                            files_.folder_in_memory(kLinksToPrograms));
+  }
 
   [[nodiscard]] std::string path_to_execute(Call& call, std::string_view seen) override {
     std::string real = files_.real_path(call, AT_FDCWD, seen);
@@ -63,9 +86,7 @@ class SimulatedFiles final : public Files {
       return std::filesystem::path(to).lexically_normal().lexically_relative(start).string();
     };
     if (const std::string relative = from(folder, real); relative == from(files_.paths.seen(folder), seen)) return "./" + relative;
-    // Otherwise only its length can be hidden, which decides where the new stack begins.
-    constexpr std::size_t kPaddedLength = 512;
-    return real.insert(0, kPaddedLength - std::min(real.size(), kPaddedLength), '/');
+    return padded_path(real);  // only its length can be hidden
   }
 
   [[nodiscard]] std::string with_seen_paths(std::string_view list) const override {
@@ -92,6 +113,7 @@ class SimulatedFiles final : public Files {
   /// The kernel may have given these files the inode numbers of deleted ones, so what is known under those numbers must go.
   void adopt_files(HostId host) override {
     files_.disk_of(host).renew();
+    if (Root* const root = files_.root_of(host)) root->lay_out();
     for (const FoundFile& file : files_below(files_.folder_of(host))) files_.created(file.status, kNever);
   }
 
@@ -115,6 +137,44 @@ void remove_own_folders(const Paths& paths) {
 FileSystem::FileSystem(Agenda& agenda, Options given)
     : options(std::move(given)), paths(options.data_folder), inodes(paths, options.date), agenda_(agenda) {
   remove_own_folders(paths);  // of a run that was killed
+  for (const auto& [host, container] : options.containers) add_root(host, container);
+}
+
+void FileSystem::add_root(HostId host, const Container& container) {
+  std::map<std::string, std::string> windows{{std::string(kSharedMemoryFolder), in_shared_memory(host, kSharedMemoryFolder)}};
+  for (const std::string& folder : container.shared) windows[folder] = paths.real(folder);
+  const auto note_creation = [this](const FileStatus& file, const FoundFile* original) {
+    created(file, kNever);
+    if (original != nullptr) inodes.copied(original->status, original->path, key_of(file));
+  };
+  // A mounted directory of the user's hides the same files as it does for programs without an image.
+  const auto is_hidden = [this, &container](const std::filesystem::path& file) {
+    if (is_within(file.native(), container.image)) return false;
+    if (file.filename() == "__pycache__") return !is_python_library(file.native());
+    return options.unlisted && file.parent_path() == paths.working() && options.unlisted(file.filename().native());
+  };
+  inodes.keep_times_in(container.image);
+  roots_.try_emplace(host, container, folder_of(host), std::move(windows), Root::Hooks{note_creation, is_hidden});
+}
+
+Root* FileSystem::root_of(HostId host) {
+  const auto found = roots_.find(host);
+  return found == roots_.end() ? nullptr : &found->second;
+}
+
+std::string FileSystem::seen_path(HostId host, std::string_view real) {
+  const Root* const root = root_of(host);
+  return root == nullptr ? paths.seen(real) : root->seen(real).value_or(std::string(real));
+}
+
+void FileSystem::keep_usable(HostId host, const FoundFile& file) {
+  const mode_t mode = file.status.st_mode;
+  if (root_of(host) != nullptr && !S_ISLNK(mode) && usable_mode(mode) != (mode & ALLPERMS)) ::chmod(file.path.c_str(), usable_mode(mode));
+}
+
+void FileSystem::reads(HostId host, const std::string& path) {
+  const Root* const root = root_of(host);
+  if (root == nullptr || !is_within(path, root->container().image)) inputs.reads(path);  // the image's id stands for its files
 }
 
 FileSystem::~FileSystem() {

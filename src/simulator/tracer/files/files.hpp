@@ -9,6 +9,7 @@
 
 #include "src/simulator/tracer/call.hpp"
 #include "src/simulator/tracer/files/disk.hpp"
+#include "src/simulator/tracer/image/first_process.hpp"
 
 namespace clio::tracer {
 
@@ -22,8 +23,12 @@ class Files {
   virtual void add_calls(CallTable& table) = 0;
   /// Translates a path used by a program on this host to the real path. A relative path is returned unchanged.
   [[nodiscard]] virtual std::string real_path(HostId host, std::string_view seen) = 0;
-  /// Like the overload above, but also translates a relative path that leads into the host's own /tmp, such as "../tmp/x".
-  [[nodiscard]] virtual std::string real_path(const Call& call, std::string_view seen) = 0;
+  /// Like the overload above, but also translates a relative path that leads into the host's own /tmp, such as "../tmp/x". If the host
+  /// has an image, resolves the path in that image, and may throw Failure.
+  [[nodiscard]] virtual std::string real_path(const Call& call, std::string_view seen, Use use) = 0;
+  /// These replace path_to_execute() and /bin/sh on a host that has an image.
+  [[nodiscard]] virtual std::unique_ptr<Executable> executable_in_image(const Call& call, const std::string& name) = 0;
+  [[nodiscard]] virtual FirstProcess first_process_in_image(const Command& command, Variables environment) = 0;
   /// Translates the path argument of execve(2). The new program can see the result, so it should not depend on where Clio was started. A
   /// translated path is therefore made relative if possible. Otherwise it is padded to a fixed length, to keep the stack layout the same.
   [[nodiscard]] virtual std::string path_to_execute(Call& call, std::string_view seen) = 0;

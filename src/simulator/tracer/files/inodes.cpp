@@ -2,6 +2,8 @@
 
 #include <unistd.h>
 
+#include <algorithm>
+
 namespace clio::tracer {
 namespace {
 
@@ -23,8 +25,10 @@ FileStatus Inodes::seen(const FileStatus& real, const std::string& path) {
   if (inode.device == 0) {
     const std::string resolved = resolved_path(path);
     inode.device = is_within(resolved, paths_.shared_memory()) ? kSharedMemory : kDisk;
-    const bool installed =
-        S_ISREG(real.st_mode) && real.st_mtim.tv_sec * kSecond + real.st_mtim.tv_nsec < real_start_ && !paths_.moves_with_run(resolved);
+    const bool is_in_image =
+        std::ranges::any_of(installed_folders_, [&](const std::string& folder) { return is_within(resolved, folder); });
+    const bool is_older = real.st_mtim.tv_sec * kSecond + real.st_mtim.tv_nsec < real_start_;
+    const bool installed = S_ISREG(real.st_mode) && (is_in_image || (is_older && !paths_.moves_with_run(resolved)));
     if (!inode.modified) inode.modified = installed ? real.st_mtim : old_time_;
   }
 
@@ -75,6 +79,11 @@ bool Inodes::has_changed(const FileKey& file) const {
 void Inodes::created(const FileKey& file, Nanos wall) {
   const timespec time = wall == kNever ? old_time_ : timespec_of(wall);
   inodes_[file] = {.accessed = time, .modified = time};
+}
+
+void Inodes::copied(const FileStatus& original, const std::string& path, const FileKey& copy) {
+  (void)seen(original, path);
+  inodes_[copy] = inodes_[key_of(original)];
 }
 
 void Inodes::set_modified(const FileKey& file, Nanos wall) { set_times(file, std::nullopt, timespec_of(wall), wall); }

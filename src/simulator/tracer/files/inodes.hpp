@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -47,6 +48,10 @@ class Inodes {
   /// time is old_time().
   void created(const FileKey& file, Nanos wall);
   void set_modified(const FileKey& file, Nanos wall);
+  /// Gives a copy the number and the times of its original. `path` is the tracer's path to the original.
+  void copied(const FileStatus& original, const std::string& path, const FileKey& copy);
+  /// Makes the files in this real directory count as installed on the machine.
+  void keep_times_in(const std::string& folder) { installed_folders_.insert(folder); }
   /// Implements utime(2). A time that is nullopt is left unchanged.
   void set_times(const FileKey& file, std::optional<timespec> accessed, std::optional<timespec> modified, Nanos wall);
 
@@ -60,6 +65,7 @@ class Inodes {
   const Paths& paths_;
   timespec old_time_;
   Nanos real_start_;
+  std::set<std::string> installed_folders_;
   ino_t numbers_given_ = 1;
   std::map<FileKey, Inode> inodes_;
 };

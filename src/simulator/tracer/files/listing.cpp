@@ -73,15 +73,22 @@ class OpenFolder final : public Description {
     const std::unique_ptr<DIR, int (*)(DIR*)> stream(::opendir(folder.outside.c_str()), ::closedir);
     if (!stream) throw Failure{errno};
     const std::string path = link_target(folder.outside);
-    const bool hides_output = files.options.unlisted && path == files.paths.working(), hides_bytecode = files.paths.moves_with_run(path);
+    const bool hides_output = files.options.unlisted && path == files.paths.working();
+    const bool has_image = files.root_of(call.host().id) != nullptr, hides_bytecode = !has_image && files.paths.moves_with_run(path);
     Inputs::Listing listing;
-    std::map<std::string, ino_t> real_numbers;
+    std::map<std::string, FileKey> real_files;
     while (const dirent64* entry = ::readdir64(stream.get())) {
       const std::string name = entry->d_name;
       if (name == "." || name == ".." || (hides_bytecode && name == "__pycache__") || (hides_output && files.options.unlisted(name)))
         continue;
       if (name.starts_with(".clio-") && path == files.paths.data()) continue;
-      listing[name] = entry->d_type, real_numbers[name] = entry->d_ino;
+      listing[name] = entry->d_type;
+      real_files[name] = {folder.status.st_dev, entry->d_ino};
+      const std::string lower = has_image ? Root::lower_file_of(std::string(path).append("/").append(name)) : "";
+      if (FileStatus status{}; !lower.empty() && ::lstat(lower.c_str(), &status) == 0) {
+        listing[name] = IFTODT(status.st_mode);
+        real_files[name] = key_of(status);
+      }
     }
     if (const std::string other = folder.kind == Place::Kind::real ? files.inputs.lists(path, listing) : ""; !other.empty())
       call.remark("lists the directory " + path + ", in which " + other +
@@ -90,9 +97,8 @@ class OpenFolder final : public Description {
     for (const auto& [name, type] : listing) {
       entries_.push_back({name, type});
       if (folder.kind != Place::Kind::real) continue;
-      const auto real = real_numbers.find(name);
-      entries_.back().number =
-          real == real_numbers.end() ? files.inodes.new_number() : files.inodes.number({folder.status.st_dev, real->second});
+      const auto real = real_files.find(name);
+      entries_.back().number = real == real_files.end() ? files.inodes.new_number() : files.inodes.number(real->second);
     }
   }
 

@@ -37,15 +37,18 @@ Outcome change_names(FileSystem& files, Call& call, const std::array<std::uint64
 }
 
 Outcome create_name(FileSystem& files, Call& call, PathArgument argument, const std::optional<std::string>& link_text = std::nullopt) {
-  const Place place = find_place(files, call, argument, Links::keep);
+  const Place place = find_place(files, call, argument, Links::keep, Use::names);
   if (place.kind == Place::Kind::hidden) return fail(EACCES);
   if (place.error == 0) return fail(EEXIST);
   std::array<std::uint64_t, 6> arguments = arguments_for(call, argument, place);
-  // The kernel follows links without the tracer, so they must hold real paths.
-  if (link_text) arguments[0] = call.scratch(files.real_path(call.host().id, *link_text));
+  // Outside an image, the kernel follows links without the tracer, so they must hold real paths.
+  if (link_text && files.root_of(call.host().id) == nullptr) arguments[0] = call.scratch(files.real_path(call.host().id, *link_text));
   const bool is_folder = call.number() == SYS_mkdir || call.number() == SYS_mkdirat;
   const Outcome outcome = change_names(files, call, arguments, {absolute_name(place)}, IN_CREATE | (is_folder ? IN_ISDIR : 0));
-  if (FileStatus status{}; outcome.value == 0 && ::lstat(place.outside.c_str(), &status) == 0) files.created(status, wall_time(call));
+  if (FileStatus status{}; outcome.value == 0 && ::lstat(place.outside.c_str(), &status) == 0) {
+    files.created(status, wall_time(call));
+    files.keep_usable(call.host().id, {place.outside, status});
+  }
   return outcome;
 }
 
@@ -56,7 +59,7 @@ Outcome create_node(FileSystem& files, Call& call, PathArgument argument) {
 }
 
 Outcome remove_name(FileSystem& files, Call& call, PathArgument argument) {
-  const Place place = find_place(files, call, argument, Links::keep);
+  const Place place = find_place(files, call, argument, Links::keep, Use::names);
   if (place.kind == Place::Kind::level) return fail(EBUSY);
   if (place.kind != Place::Kind::real || place.error != 0) return forward_to(call, argument, place);
   return change_names(files, call, arguments_for(call, argument, place), {absolute_name(place)}, IN_DELETE | kind_in_event(place));
@@ -64,13 +67,18 @@ Outcome remove_name(FileSystem& files, Call& call, PathArgument argument) {
 
 /// link(2) and rename(2).
 Outcome give_second_name(FileSystem& files, Call& call, PathArgument old_name, PathArgument new_name) {
-  const Place from = find_place(files, call, old_name, Links::keep), to = find_place(files, call, new_name, Links::keep);
+  const bool links = call.number() == SYS_link || call.number() == SYS_linkat;
+  // Outside an image, the kernel interprets these flags.
+  const int flags = call.number() == SYS_linkat && files.root_of(call.host().id) != nullptr ? call.integer(4) : 0;
+  const Place from = find_place(files, call, old_name, (flags & AT_SYMLINK_FOLLOW) != 0 ? Links::follow : Links::keep,
+                                links ? Use::changes : Use::names, flags);
+  const Place to = find_place(files, call, new_name, Links::keep, Use::names);
   if (from.kind == Place::Kind::hidden) return fail(ENOENT);
   if ((from.kind != Place::Kind::real && from.kind != Place::Kind::process) || to.kind != Place::Kind::real) return fail(EACCES);
   std::array<std::uint64_t, 6> arguments = arguments_for(call, old_name, from);
   if (to.rewritten) arguments[static_cast<std::size_t>(new_name.path)] = call.scratch(to.path);
+  if ((flags & AT_EMPTY_PATH) != 0 && is_within(from.path, "/proc")) arguments[4] = AT_SYMLINK_FOLLOW;
   if (from.error == 0 && to.error == 0 && key_of(from.status) == key_of(to.status)) return answer(call.execute(call.number(), arguments));
-  const bool links = call.number() == SYS_link || call.number() == SYS_linkat;
   const bool exchanges = call.number() == SYS_renameat2 && (call.integer(4) & RENAME_EXCHANGE) != 0;
   const bool replaces = !links && from.error == 0 && to.error == 0 && (call.number() != SYS_renameat2 || call.integer(4) == 0);
   if (replaces && files.options.tracks_syncs) files.disk_of(call.host().id).before_replacing(key_of(from.status));
@@ -96,7 +104,8 @@ void add_name_calls(CallTable& table, FileSystem& files) {
   table.handle({SYS_link, SYS_rename}, [=, &files](Call& call) { return give_second_name(files, call, kFirst, kSecondPath); });
   table.handle({SYS_linkat, SYS_renameat, SYS_renameat2},
                [=, &files](Call& call) { return give_second_name(files, call, kFirstAt, kSecondAt); });
-  table.handle({SYS_chdir}, [=, &files](Call& call) { return forward_to(call, kFirst, find_place(files, call, kFirst, Links::follow)); });
+  table.handle({SYS_chdir},
+               [=, &files](Call& call) { return forward_to(call, kFirst, find_place(files, call, kFirst, Links::follow, Use::opens)); });
   table.leave_untraced({SYS_fchdir});
 }
 

@@ -33,6 +33,7 @@ struct OpenRequest {
 
   [[nodiscard]] bool has(int flag) const { return (flags & flag) == flag; }
   [[nodiscard]] bool writes() const { return (flags & O_ACCMODE) != O_RDONLY; }
+  [[nodiscard]] Use use() const { return writes() || has(O_CREAT) || has(O_TRUNC) ? Use::writes : Use::opens; }
 };
 
 long create_memory_file(FileSystem& files, Call& call, Address name, std::uint64_t flags) {
@@ -90,7 +91,10 @@ Outcome open_real(FileSystem& files, Call& call, const OpenRequest& request, con
   const int descriptor = static_cast<int>(result);
   const Place opened = creates ? place_of_descriptor(call, descriptor) : place;
   Disk* const disk = folder ? nullptr : files.disk_with(call, opened.outside);
-  if (creates) files.created(opened.status, wall_time(call));
+  if (creates) {
+    files.created(opened.status, wall_time(call));
+    files.keep_usable(call.host().id, opened.file());
+  }
   if (place.error != 0) {
     const std::string name = link_target(opened.outside);
     files.named(call, name);
@@ -115,7 +119,8 @@ Outcome open_real(FileSystem& files, Call& call, const OpenRequest& request, con
 
 Outcome open_path(FileSystem& files, Call& call, const OpenRequest& request) {
   const bool exclusive = request.has(O_CREAT | O_EXCL);
-  const Place place = find_place(files, call, request.argument, request.has(O_NOFOLLOW) || exclusive ? Links::keep : Links::follow);
+  const Place place =
+      find_place(files, call, request.argument, request.has(O_NOFOLLOW) || exclusive ? Links::keep : Links::follow, request.use());
   if (place.error != 0) {
     const bool creates = place.error == ENOENT && request.has(O_CREAT) && place.kind != Place::Kind::hidden;
     return creates ? open_real(files, call, request, place) : fail(place.error);
@@ -129,7 +134,7 @@ Outcome open_path(FileSystem& files, Call& call, const OpenRequest& request) {
   if (request.has(O_PATH)) return forward_to(call, request.argument, place);
   if (S_ISFIFO(mode)) return call.refuse(ENXIO, "opens a named pipe (FIFO), which the simulator does not support");
   if (S_ISCHR(mode) || S_ISBLK(mode)) return open_device(call, request, place);
-  if (!request.writes()) files.inputs.reads(place.outside);
+  if (!request.writes()) files.reads(call.host().id, place.outside);
   return open_real(files, call, request, place);
 }
 

@@ -34,29 +34,11 @@ std::string usual_system_path(const Call& call, const std::string& given) {
   return path;
 }
 
-std::optional<Place> system_place(FileSystem& files, const Call& call, const std::string& given, Links links) {
-  const std::string path = usual_system_path(call, given);
-  if (std::optional<std::string> text = system_text(files, call, path)) {
-    const off_t size = is_kernel_path(path) ? 0 : static_cast<off_t>(text->size());
-    return Place{.kind = Place::Kind::invented, .status = Inodes::invented(S_IFREG | 0444, size), .text = std::move(*text)};
-  }
-  if (!is_kernel_path(path)) return std::nullopt;
-  constexpr std::string_view kProc = "/proc/";
-  Place place = is_within(path, "/proc")
-                    ? place_in_proc(files, call, std::string_view(path).substr(std::min(kProc.size(), path.size())), links)
-                    : place_in_sys(path, files.options.cores);
-  if (place.kind == Place::Kind::invented) place.path = path;
-  return place;
-}
-
 /// Python checks its cache by a source's time and size. The user's sources have a fixed time here, so a stale cache would pass the check.
 bool is_users_bytecode(const Place& place) {
   return place.path.find("__pycache__") != std::string::npos && !is_python_library(place.path) &&
          (place.rewritten || !place.path.starts_with('/'));
 }
-
-/// The JVM keeps counters in a file that is named after its process id, which all runs share. Without that folder it uses memory.
-bool is_jvm_counters(std::string_view path) { return path.starts_with("/tmp/hsperfdata_"); }
 
 /// A folder that really lies in /dev/shm is left alone, since it may hold the user's programs or data.
 bool names_shared_memory(const std::string& path) {
@@ -66,7 +48,8 @@ bool names_shared_memory(const std::string& path) {
   return path.size() <= name || !std::filesystem::is_directory(path.substr(0, path.find('/', name)), missing);
 }
 
-Place place_of_path(FileSystem& files, const Call& call, int folder, const std::string& seen, Links links) {
+Place place_of_path(FileSystem& files, const Call& call, int folder, const std::string& seen, Links links, Use use) {
+  if (files.root_of(call.host().id) != nullptr) return place_in_image(files, call, folder, seen, links, use);
   if (is_system_path(seen)) {
     if (std::optional<Place> place = system_place(files, call, seen, links)) return std::move(*place);
   }
@@ -97,6 +80,21 @@ Place place_of_path(FileSystem& files, const Call& call, int folder, const std::
 
 }  // namespace
 
+std::optional<Place> system_place(FileSystem& files, const Call& call, const std::string& given, Links links) {
+  const std::string path = usual_system_path(call, given);
+  if (std::optional<std::string> text = system_text(files, call, path)) {
+    const off_t size = is_kernel_path(path) ? 0 : static_cast<off_t>(text->size());
+    return Place{.kind = Place::Kind::invented, .status = Inodes::invented(S_IFREG | 0444, size), .text = std::move(*text)};
+  }
+  if (!is_kernel_path(path)) return std::nullopt;
+  constexpr std::string_view kProc = "/proc/";
+  Place place = is_within(path, "/proc")
+                    ? place_in_proc(files, call, std::string_view(path).substr(std::min(kProc.size(), path.size())), links)
+                    : place_in_sys(path, files.options.cores);
+  if (place.kind == Place::Kind::invented) place.path = path;
+  return place;
+}
+
 Place Place::simulated(std::shared_ptr<Description> description) {
   constexpr unsigned kPseudoTerminals = 136;  // the major number of /dev/pts
   const bool is_terminal = description->looks_like_terminal();
@@ -122,15 +120,22 @@ bool is_kernel_device(dev_t device) {
   return device == proc || device == sys;
 }
 
-Place find_place(FileSystem& files, const Call& call, PathArgument argument, Links links, int flags) {
+Place find_place(FileSystem& files, const Call& call, PathArgument argument, Links links, Use use, int flags) {
   const int folder = argument.folder == PathArgument::kNone ? AT_FDCWD : call.integer(static_cast<std::size_t>(argument.folder));
   const Address address = call.argument(static_cast<std::size_t>(argument.path));
   const bool may_be_empty = (flags & AT_EMPTY_PATH) != 0;
   const std::string seen = may_be_empty && address == 0 ? "" : call.text(address);
   const std::string* const above = seen.starts_with('/') ? nullptr : path_of_invented_folder(call, folder);
-  if (above != nullptr) return place_of_path(files, call, AT_FDCWD, *above + "/" + seen, links);
-  if (!seen.empty()) return place_of_path(files, call, folder, seen, links);
+  if (above != nullptr) return place_of_path(files, call, AT_FDCWD, *above + "/" + seen, links, use);
+  if (!seen.empty()) return place_of_path(files, call, folder, seen, links, use);
+  const bool has_image = files.root_of(call.host().id) != nullptr;
+  if (has_image && !may_be_empty) throw Failure{ENOENT};
+  if (has_image && use == Use::changes) return place_in_image(files, call, AT_FDCWD, link_to_descriptor(folder), Links::follow, use);
   return may_be_empty ? place_of_descriptor(call, folder) : Place{.error = ENOENT};
+}
+
+std::string link_to_descriptor(int descriptor) {
+  return descriptor == AT_FDCWD ? "/proc/self/cwd" : "/proc/self/fd/" + std::to_string(descriptor);
 }
 
 Place place_of_descriptor(const Call& call, int descriptor) {

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdio>
+#include <iomanip>
 #include <set>
 #include <sstream>
 
@@ -40,7 +41,8 @@ std::string mappings_text(FileSystem& files, const Thread& thread) {
   for (const Mapping& one : mappings_of(thread)) {
     text.width(8), text << one.begin << '-';
     text.width(8), text << one.end << ' ' << one.permissions << ' ';
-    text.width(8), text << one.offset << " 00:00 0 " << (one.name.ends_with(" (deleted)") ? "" : files.paths.seen(one.name)) << '\n';
+    text.width(8), text << one.offset << " 00:00 0 "
+                        << (one.name.ends_with(" (deleted)") ? "" : files.seen_path(thread.process.host.id, one.name)) << '\n';
   }
   return text.str();
 }
@@ -54,14 +56,32 @@ std::string stat_text(const Call& call, const Process& process) {
   return text.str() + "\n";
 }
 
+std::string credentials_text(const Process& process) {
+  std::ostringstream text;
+  if (!process.credentials) {
+    std::istringstream real(real_text(process, "status"));
+    for (std::string line; std::getline(real, line);) {
+      if (line.starts_with("Uid:") || line.starts_with("Gid:")) text << line << '\n';
+    }
+    return text.str();
+  }
+  const Credentials& own = *process.credentials;
+  for (const auto& [label, ids] : {std::pair("Uid:", own.user), {"Gid:", own.group}})
+    text << label << '\t' << ids.real << '\t' << ids.effective << '\t' << ids.saved << '\t' << ids.effective << '\n';
+  for (const auto& [label, set] : {std::pair("CapInh:", std::uint64_t{0}),
+                                   {"CapPrm:", own.capabilities()},
+                                   {"CapEff:", own.capabilities()},
+                                   {"CapBnd:", own.bounding_set},
+                                   {"CapAmb:", 0}})
+    text << label << '\t' << std::hex << std::setfill('0') << std::setw(16) << set << '\n';
+  return text.str();
+}
+
 std::string status_text(const Call& call, const Process& process) {
   std::ostringstream text;
   text << "Name:\t" << command_name(process) << "\nState:\t" << state_of(call, process) << "\nTgid:\t" << process.id << "\nPid:\t"
        << process.id << "\nPPid:\t" << parent_id(process) << "\nTracerPid:\t0\n";
-  std::istringstream real(real_text(process, "status"));
-  for (std::string line; std::getline(real, line);) {
-    if (line.starts_with("Uid:") || line.starts_with("Gid:")) text << line << '\n';
-  }
+  text << credentials_text(process);
   const std::size_t cores = call.kernel().options().cores;
   text << "VmSize:\t  262144 kB\nVmHWM:\t   32768 kB\nVmRSS:\t   32768 kB\nThreads:\t" << process.threads.size() << "\nCpus_allowed:\t"
        << std::hex << mask_of_cores(cores) << "\nCpus_allowed_list:\t" << list_of_cores(cores)

@@ -28,6 +28,11 @@ Outcome tell_status(FileSystem& files, Call& call, const Place& place, Address t
   if (place.kind == Place::Kind::level) status = Inodes::invented(S_IFDIR | 0755);
   if (place.kind == Place::Kind::process) status = Inodes::invented(place.status.st_mode);
   if (place.kind != Place::Kind::real) status.st_atim = status.st_mtim = status.st_ctim = files.inodes.old_time();
+  if (const std::optional<Credentials>& caller = call.process().credentials) {  // in an image, every file belongs to the caller
+    status.st_uid = caller->user.effective;
+    status.st_gid = caller->group.effective;
+    if (S_ISLNK(status.st_mode) && place.kind == Place::Kind::real) status.st_size = place.status.st_size;
+  }
   call.put(to, status);
   return answer(0);
 }
@@ -49,8 +54,10 @@ Outcome tell_file_system(FileSystem& files, Call& call, const Place& place) {
 }
 
 Outcome check_access(FileSystem& files, Call& call, PathArgument argument, int mode, int flags) {
-  const Place place = find_place(files, call, argument, links_for(flags), flags);
+  const Place place = find_place(files, call, argument, links_for(flags), Use::reads, flags);
   if (place.error != 0) return fail(place.error);
+  if (call.process().credentials && place.kind == Place::Kind::real)
+    return (mode & X_OK) == 0 || (usable_mode(place.status.st_mode) & S_IXUSR) != 0 ? answer(0) : fail(EACCES);
   const bool readable_only = place.kind == Place::Kind::invented && (mode & W_OK) == 0;
   if (mode == F_OK || readable_only || place.kind == Place::Kind::simulated) return answer(0);
   return forward_to(call, argument, place);
@@ -60,7 +67,7 @@ Outcome read_link(FileSystem& files, Call& call, PathArgument argument) {
   const auto first = static_cast<std::size_t>(argument.path);
   const int room = call.integer(first + 2);
   if (room <= 0) return fail(EINVAL);
-  const Place place = find_place(files, call, argument, Links::keep);
+  const Place place = find_place(files, call, argument, Links::keep, Use::reads);
   if (place.error != 0) return fail(place.error);
   std::string target;
   if (place.kind == Place::Kind::simulated) {
@@ -74,7 +81,11 @@ Outcome read_link(FileSystem& files, Call& call, PathArgument argument) {
     return fail(EINVAL);
   } else if (place.kind == Place::Kind::process) {
     target = link_target(place.outside);
-    target = is_within(target, "/proc") ? "/proc/self/fd" : target.starts_with("/memfd:") ? target : files.paths.seen(target);
+    target = is_within(target, "/proc")      ? "/proc/self/fd"
+             : target.starts_with("/memfd:") ? target
+                                             : files.seen_path(call.host().id, target);
+  } else if (call.process().credentials) {
+    target = link_target(place.outside);
   } else {
     target = files.paths.seen_if_inside(link_target(place.outside));
   }
@@ -86,7 +97,7 @@ Outcome read_link(FileSystem& files, Call& call, PathArgument argument) {
 Outcome tell_working_folder(FileSystem& files, Call& call) {
   const Place place = place_of_descriptor(call, AT_FDCWD);
   if (place.error != 0 || place.status.st_nlink == 0) return fail(ENOENT);
-  const std::string path = files.paths.seen(link_target(place.outside)) + '\0';
+  const std::string path = files.seen_path(call.host().id, link_target(place.outside)) + '\0';
   if (path.size() > call.argument(1)) return fail(ERANGE);
   call.put_bytes(call.argument(0), path);
   return answer(static_cast<long>(path.size()));
@@ -114,7 +125,7 @@ void note_attribute(FileSystem& files, const Call& call, const Place& place) {
 Outcome set_file_times(FileSystem& files, Call& call, PathArgument argument, int flags) {
   const auto path = static_cast<std::size_t>(argument.path);
   const bool by_descriptor = argument.folder != PathArgument::kNone && call.argument(path) == 0;
-  const Place place = find_place(files, call, argument, links_for(flags), by_descriptor ? AT_EMPTY_PATH : flags);
+  const Place place = find_place(files, call, argument, links_for(flags), Use::changes, by_descriptor ? AT_EMPTY_PATH : flags);
   if (place.error != 0) return fail(place.error);
   const auto accessed = asked_time(call, call.argument(path + 1), 0), modified = asked_time(call, call.argument(path + 1), 1);
   if (place.kind == Place::Kind::real) files.inodes.set_times(key_of(place.status), accessed, modified, wall_time(call));
@@ -122,32 +133,54 @@ Outcome set_file_times(FileSystem& files, Call& call, PathArgument argument, int
   return answer(0);
 }
 
+bool changes_mode(const Call& call) { return call.number() == SYS_chmod || call.number() == SYS_fchmodat || call.number() == SYS_fchmod; }
+
+/// The tracer changes the mode itself. A change of owner has no effect.
+Outcome change_attribute_in_image(FileSystem& files, const Call& call, const Place& place, std::uint64_t mode) {
+  if (place.error != 0) return fail(place.error);
+  if (place.kind != Place::Kind::real || !changes_mode(call)) return answer(0);
+  note_attribute(files, call, place);
+  const mode_t type = place.status.st_mode & S_IFMT;
+  return ::chmod(place.outside.c_str(), usable_mode(type | (mode & ALLPERMS))) == 0 ? answer(0) : fail(errno);
+}
+
 /// A simulated descriptor's placeholder must not be changed.
 Outcome change_attribute(FileSystem& files, Call& call, PathArgument argument, int flags) {
-  const Place place = find_place(files, call, argument, links_for(flags), flags);
+  const Place place = find_place(files, call, argument, links_for(flags), changes_mode(call) ? Use::changes : Use::reads, flags);
   if (place.kind == Place::Kind::simulated) return answer(0);
+  const std::uint64_t mode = call.argument(static_cast<std::size_t>(argument.path) + 1);
+  if (call.process().credentials) return change_attribute_in_image(files, call, place, mode);
   note_attribute(files, call, place);
   return forward_to(call, argument, place);
 }
 
 Outcome change_attribute_of_descriptor(FileSystem& files, Call& call) {
   if (simulated_description(call, call.integer(0))) return answer(0);
-  note_attribute(files, call, place_of_descriptor(call, call.integer(0)));
-  return pass();
+  Place place = place_of_descriptor(call, call.integer(0));
+  if (!call.process().credentials) {
+    note_attribute(files, call, place);
+    return pass();
+  }
+  if (place.error == 0 && changes_mode(call))
+    place = place_in_image(files, call, AT_FDCWD, link_to_descriptor(call.integer(0)), Links::follow, Use::changes);
+  return change_attribute_in_image(files, call, place, call.argument(1));
 }
 
 }  // namespace
 
 void add_status_calls(CallTable& table, FileSystem& files) {
   table.handle({SYS_stat, SYS_lstat}, [&files](Call& call) {
-    return tell_status(files, call, find_place(files, call, {}, call.number() == SYS_stat ? Links::follow : Links::keep), call.argument(1));
+    return tell_status(files, call, find_place(files, call, {}, call.number() == SYS_stat ? Links::follow : Links::keep, Use::reads),
+                       call.argument(1));
   });
   table.handle({SYS_fstat},
                [&files](Call& call) { return tell_status(files, call, place_of_descriptor(call, call.integer(0)), call.argument(1)); });
   table.handle({SYS_newfstatat}, [&files](Call& call) {
-    return tell_status(files, call, find_place(files, call, {0, 1}, links_for(call.integer(3)), call.integer(3)), call.argument(2));
+    return tell_status(files, call, find_place(files, call, {0, 1}, links_for(call.integer(3)), Use::reads, call.integer(3)),
+                       call.argument(2));
   });
-  table.handle({SYS_statfs}, [&files](Call& call) { return tell_file_system(files, call, find_place(files, call, {}, Links::follow)); });
+  table.handle({SYS_statfs},
+               [&files](Call& call) { return tell_file_system(files, call, find_place(files, call, {}, Links::follow, Use::reads)); });
   table.handle({SYS_fstatfs}, [&files](Call& call) { return tell_file_system(files, call, place_of_descriptor(call, call.integer(0))); });
   table.handle({SYS_access}, [&files](Call& call) { return check_access(files, call, {}, call.integer(1), 0); });
   table.handle({SYS_faccessat}, [&files](Call& call) { return check_access(files, call, {0, 1}, call.integer(2), 0); });

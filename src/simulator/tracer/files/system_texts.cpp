@@ -23,6 +23,7 @@ const std::map<std::string_view, std::string_view>& fixed_system_texts() {
        "Cached:                0 kB\nSwapTotal:             0 kB\nSwapFree:              0 kB\n"},
       {"/proc/mounts", "/dev/root / ext4 rw 0 0\ntmpfs /dev/shm tmpfs rw 0 0\n"},
       {"/proc/net/if_inet6", "00000000000000000000000000000001 01 80 10 80       lo\n"},
+      {"/proc/sys/kernel/cap_last_cap", "40\n"},
       {"/proc/sys/kernel/osrelease", "6.1.0\n"},
       {"/proc/sys/kernel/pid_max", "4194304\n"},
       {"/proc/sys/net/core/somaxconn", "4096\n"},
@@ -49,7 +50,12 @@ std::string hosts_text(const Kernel& kernel) {
     // The only node of a role also has the role's name, as a service of a Compose file does.
     const std::string name = kernel.host_name(host), role = name.substr(0, name.rfind('-'));
     const bool is_alone = name == role + "-0" && kernel.host_name(host + 1) != role + "-1";
-    text += address_of(host) + " " + name + (is_alone ? " " + role : "") + "\n";
+    const std::string own_name = kernel.own_host_name(host);  // the first name is the canonical one
+    text += address_of(host) + " " + (own_name == name ? "" : own_name + " ") + name + (is_alone ? " " + role : "");
+    if (const auto container = kernel.options().containers.find(host); container != kernel.options().containers.end()) {
+      for (const std::string& alias : container->second.aliases) text += " " + alias;
+    }
+    text += "\n";
   }
   return text;
 }
@@ -60,7 +66,7 @@ std::optional<std::string> system_text(FileSystem& files, const Call& call, std:
   if (const auto fixed = fixed_system_texts().find(path); fixed != fixed_system_texts().end()) return std::string(fixed->second);
   if (path == "/proc/cpuinfo") return cpuinfo_text(files.options.cores);
   if (path == "/etc/hosts") return hosts_text(call.kernel());
-  if (path == "/etc/hostname" || path == "/proc/sys/kernel/hostname") return call.kernel().host_name(call.host().id) + "\n";
+  if (path == "/etc/hostname" || path == "/proc/sys/kernel/hostname") return call.kernel().own_host_name(call.host().id) + "\n";
   if (path == "/proc/net/tcp" || path == "/proc/net/udp" || path == "/proc/net/tcp6" || path == "/proc/net/udp6")
     return sockets_text(files, call, path.ends_with('6') ? AF_INET6 : AF_INET, path.starts_with("/proc/net/tcp"));
   if (path == "/proc/stat") {

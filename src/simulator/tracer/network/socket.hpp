@@ -90,7 +90,7 @@ class Socket : public Description {
 [[nodiscard]] std::shared_ptr<Socket> tcp_socket(Wire& wire, HostId host, int domain);
 [[nodiscard]] std::shared_ptr<Socket> udp_socket(Wire& wire, HostId host, int domain);
 [[nodiscard]] std::shared_ptr<Socket> route_socket(Wire& wire, int style, int process);
-[[nodiscard]] std::shared_ptr<Socket> unix_socket(Wire& wire, int style, int process);
-[[nodiscard]] std::array<std::shared_ptr<Socket>, 2> unix_socket_pair(Wire& wire, int style, int process);
+[[nodiscard]] std::shared_ptr<Socket> unix_socket(Wire& wire, int style, const Process& process);
+[[nodiscard]] std::array<std::shared_ptr<Socket>, 2> unix_socket_pair(Wire& wire, int style, const Process& process);
 
 }  // namespace clio::tracer

@@ -31,7 +31,7 @@ int unix_style(const Call& call) {
 
 Outcome make_socket(Call& call, Wire& wire) {
   const int domain = call.integer(0), flags = call.integer(1), style = flags & ~kSocketFlags, protocol = call.integer(2);
-  if (domain == AF_UNIX) return answer(install_socket(call, unix_socket(wire, unix_style(call), call.process().id), flags));
+  if (domain == AF_UNIX) return answer(install_socket(call, unix_socket(wire, unix_style(call), call.process()), flags));
   if (domain == AF_NETLINK && protocol == NETLINK_ROUTE)
     return answer(install_socket(call, route_socket(wire, style, call.process().id), flags));
   // ss asks netlink for the sockets, and Go tries multipath TCP. They go on without them.
@@ -52,7 +52,7 @@ Outcome make_socket(Call& call, Wire& wire) {
 
 Outcome make_socket_pair(Call& call, Wire& wire) {
   if (call.integer(0) != AF_UNIX) return fail(EOPNOTSUPP);
-  const auto sockets = unix_socket_pair(wire, unix_style(call), call.process().id);
+  const auto sockets = unix_socket_pair(wire, unix_style(call), call.process());
   std::array<int, 2> numbers = call.get<std::array<int, 2>>(call.argument(3));  // a bad pointer must fail before descriptors exist
   for (std::size_t index = 0; index < numbers.size(); ++index) numbers[index] = install_socket(call, sockets[index], call.integer(1));
   call.put(call.argument(3), numbers);

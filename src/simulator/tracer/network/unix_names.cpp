@@ -15,7 +15,7 @@ namespace {
 
 /// A path at which the tracer finds the file.
 std::string outside_path_of_socket(const Call& call, const std::string& name) {
-  const std::string real = call.kernel().files().real_path(call, name);
+  const std::string real = call.kernel().files().real_path(call, name, Use::reads);
   return real.starts_with('/') ? real : call.path_of(AT_FDCWD) + "/" + real;
 }
 
@@ -49,8 +49,8 @@ std::string UnixNames::bind(Call& call, std::string name, const std::shared_ptr<
 
 void UnixNames::bind_file(Call& call, const std::string& name, const std::shared_ptr<Description>& socket) {
   Files& files = call.kernel().files();
-  const long result =
-      call.execute(SYS_mknodat, {static_cast<std::uint64_t>(AT_FDCWD), call.scratch(files.real_path(call, name)), S_IFSOCK | ACCESSPERMS});
+  const long result = call.execute(
+      SYS_mknodat, {static_cast<std::uint64_t>(AT_FDCWD), call.scratch(files.real_path(call, name, Use::names)), S_IFSOCK | ACCESSPERMS});
   if (result < 0) throw Failure{result == -EEXIST ? EADDRINUSE : static_cast<int>(-result)};
   const std::string path = resolved_path(outside_path_of_socket(call, name));
   const auto status = status_of_socket_file(path);

@@ -9,13 +9,14 @@
 
 #include "src/simulator/tracer/network/raw_bytes.hpp"
 #include "src/simulator/tracer/network/socket.hpp"
+#include "src/simulator/tracer/process.hpp"
 
 namespace clio::tracer {
 namespace {
 
 class UnixSocket final : public Socket {
  public:
-  UnixSocket(Wire& wire, int style, int process) : Socket(wire, AF_UNIX, style), process_(process) {}
+  UnixSocket(Wire& wire, int style, ucred creator) : Socket(wire, AF_UNIX, style), creator_(creator) {}
   ~UnixSocket() override {
     senders_.wake();
     for (const std::shared_ptr<UnixSocket>& unaccepted : waiting_) unaccepted->resets_peer_ = true;
@@ -67,7 +68,7 @@ class UnixSocket final : public Socket {
     if (!target->listens() || target->shut_for_reading_) return -ECONNREFUSED;
     if (connected() || listens()) return listens() ? -EINVAL : -EISCONN;
     if (target->waiting_.size() >= target->places_) return wait_for(call, *target);
-    const auto accepted = std::make_shared<UnixSocket>(wire_, style_, target->process_);
+    const auto accepted = std::make_shared<UnixSocket>(wire_, style_, target->creator_);
     accepted->path_ = target->path_;
     pair(self(), accepted);
     target->waiting_.push_back(accepted);
@@ -145,7 +146,7 @@ class UnixSocket final : public Socket {
   }
 
   std::optional<std::string> option(int level, int name) override {
-    if (level == SOL_SOCKET && name == SO_PEERCRED) return raw_bytes(ucred{peer_process_, geteuid(), getegid()});
+    if (level == SOL_SOCKET && name == SO_PEERCRED) return raw_bytes(peer_creator_);
     return Socket::option(level, name);
   }
 
@@ -183,7 +184,7 @@ class UnixSocket final : public Socket {
 
   void set_peer(const std::shared_ptr<UnixSocket>& peer) {
     peer_ = peer;
-    peer_process_ = peer->process_;
+    peer_creator_ = peer->creator_;
     peer_name_ = peer->own_name();
     peer->senders_.add(relay_);
   }
@@ -234,7 +235,7 @@ class UnixSocket final : public Socket {
   };
 
   std::string path_;
-  int process_, peer_process_ = 0;  ///< who made the socket, for SO_PEERCRED
+  ucred creator_, peer_creator_{0, creator_.uid, creator_.gid};  ///< who made the socket, for SO_PEERCRED
   std::weak_ptr<UnixSocket> peer_;
   std::string peer_name_;
   std::shared_ptr<Watcher> relay_ = std::make_shared<Relay>(*this);
@@ -247,12 +248,20 @@ class UnixSocket final : public Socket {
   bool shut_for_reading_ = false, shut_for_writing_ = false, resets_peer_ = false;
 };
 
+ucred identity_of(const Process& process) {
+  if (!process.credentials) return {process.id, geteuid(), getegid()};
+  return {process.id, process.credentials->user.effective, process.credentials->group.effective};
+}
+
 }  // namespace
 
-std::shared_ptr<Socket> unix_socket(Wire& wire, int style, int process) { return std::make_shared<UnixSocket>(wire, style, process); }
+std::shared_ptr<Socket> unix_socket(Wire& wire, int style, const Process& process) {
+  return std::make_shared<UnixSocket>(wire, style, identity_of(process));
+}
 
-std::array<std::shared_ptr<Socket>, 2> unix_socket_pair(Wire& wire, int style, int process) {
-  const auto one = std::make_shared<UnixSocket>(wire, style, process), other = std::make_shared<UnixSocket>(wire, style, process);
+std::array<std::shared_ptr<Socket>, 2> unix_socket_pair(Wire& wire, int style, const Process& process) {
+  const auto one = std::make_shared<UnixSocket>(wire, style, identity_of(process));
+  const auto other = std::make_shared<UnixSocket>(wire, style, identity_of(process));
   UnixSocket::pair(one, other);
   return {one, other};
 }

@@ -1,0 +1,46 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "src/simulator/images/image.hpp"
+#include "src/simulator/tracer/containers.hpp"
+
+namespace clio {
+
+/// How a node of a role with an image starts (docs/formats/server-file.md, "Images"). Its strings may contain placeholders.
+struct NodeContainer {
+  using Words = std::vector<std::string>;
+
+  /// Whether its program may exit with status 0.
+  enum class Exits : std::uint8_t {
+    never,
+    maybe,  ///< it then stays down
+    once    ///< it must do so before the test begins
+  };
+  /// What another node waits for before it starts.
+  enum class Condition : std::uint8_t { started, healthy, completed };
+
+  std::string image_name;
+  std::optional<Words> entrypoint = {}, command = {};  ///< nullopt means the image's default
+  std::vector<std::pair<std::string, std::string>> environment = {};
+  std::string user = {}, directory = {}, hostname = {};
+  Words aliases = {};
+  std::vector<tracer::Mount> mounts = {};
+  std::uint16_t port = 0;  ///< the node's {port}; 0 means that of its role
+  Words healthcheck = {};
+  std::map<std::size_t, Condition> depends_on = {};  ///< by node
+  Exits exits = Exits::never;
+  bool retries_start = false;  ///< it is restarted if it exits before the test begins
+
+  images::Image image = {};  ///< set by load_images()
+};
+
+[[nodiscard]] const char* name_of(NodeContainer::Exits exits);
+[[nodiscard]] const char* name_of(NodeContainer::Condition condition);
+
+}  // namespace clio

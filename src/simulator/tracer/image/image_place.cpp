@@ -1,0 +1,70 @@
+// Connects the handlers of file system calls to the Root of a host that has an image.
+//
+// Tested by tests/simulator/images/root_test.py.
+#include <cerrno>
+#include <filesystem>
+
+#include "src/simulator/tracer/files/file_system.hpp"
+
+namespace clio::tracer {
+namespace {
+
+/// Returns the seen path of the file that a link in the real /proc refers to, or "" if the file is deleted or outside the root.
+std::string seen_target_of(const Root& root, const std::string& link) {
+  const std::string real = link_target(link);
+  if (is_within(real, "/proc")) return "/proc/self/fd";  // the only real directory in /proc that programs can open
+  return real.ends_with(" (deleted)") ? "" : root.seen(real).value_or("");
+}
+
+std::optional<std::string> process_link(FileSystem& files, const Call& call, const Root& root, const std::filesystem::path& seen) {
+  const std::string name = seen.filename();
+  if (name == "root") return "/";
+  if (name != "cwd" && name != "exe" && seen.parent_path().filename() != "fd") return std::nullopt;
+  const std::optional<Place> place = system_place(files, call, seen, Links::keep);
+  if (!place || place->kind != Place::Kind::process || !S_ISLNK(place->status.st_mode)) return std::nullopt;
+  return seen_target_of(root, place->outside);
+}
+
+/// Real files in such places are the machine's devices, the real /proc, and open files that have no name.
+Place provided_place(FileSystem& files, const Call& call, const Root& root, const std::string& seen, Links links, Use use) {
+  std::optional<Place> place = system_place(files, call, seen, links);
+  if (!place) {
+    place = Place{.path = seen, .rewritten = true, .outside = seen};
+    place->look(Links::follow);
+  }
+  if (place->kind != Place::Kind::real && place->kind != Place::Kind::process) return std::move(*place);
+  if (place->error != 0) throw Failure{place->error};
+  if (place->kind == Place::Kind::real && S_ISDIR(place->status.st_mode)) throw Failure{ENOENT};
+  const std::string file = place->kind == Place::Kind::real ? link_target(place->outside) : "";
+  const bool is_own = root.is_writable(file) || file.starts_with("/memfd:");
+  if (use == Use::names || (use == Use::changes && !is_own)) throw Failure{EPERM};
+  return std::move(*place);
+}
+
+}  // namespace
+
+Root::Resolved resolve_in_image(FileSystem& files, const Call& call, int folder, const std::string& path, Links links, Use use) {
+  Root& root = *files.root_of(call.host().id);
+  if (path.empty()) throw Failure{ENOENT};
+  std::string start;
+  if (!path.starts_with('/')) {
+    const Place above = place_of_descriptor(call, folder);
+    if (above.error != 0) throw Failure{above.error};
+    if (!S_ISDIR(above.status.st_mode)) throw Failure{ENOTDIR};
+    start = seen_target_of(root, above.outside);
+    if (start.empty()) throw Failure{ENOENT};
+    start += '/';
+  }
+  return root.resolve(start + path, links, use, [&](const std::string& seen) { return process_link(files, call, root, seen); });
+}
+
+Place place_in_image(FileSystem& files, const Call& call, int folder, const std::string& path, Links links, Use use) {
+  const Root::Resolved resolved = resolve_in_image(files, call, folder, path, links, use);
+  if (resolved.real.empty()) return provided_place(files, call, *files.root_of(call.host().id), resolved.seen, links, use);
+  if (is_jvm_counters(resolved.seen)) return Place::hidden();
+  Place place{.path = resolved.real + resolved.ending, .rewritten = true, .outside = resolved.real};
+  place.look(Links::keep);
+  return place;
+}
+
+}  // namespace clio::tracer
