@@ -54,6 +54,11 @@ bool is_beyond_cure(const History& history) {
 
 }  // namespace
 
+void CatchingUp::begin(run::Time now) {
+  ready_at_ = now;
+  pass_at_ = now + config_.settle;
+}
+
 void CatchingUp::read(std::size_t session, std::size_t key, const Value& node, OpId op, Status status, std::vector<std::string> involved) {
   const bool is_answered = status == Status::ok;
   reads_.push_back({op, key, session, is_answered ? node : Value(), pass_at_});
@@ -76,7 +81,7 @@ bool CatchingUp::is_last_of_left_node(const Read& read) const {
 std::vector<OpId> CatchingUp::final_reads() const {
   std::vector<OpId> all;
   for (const Read& read : reads_) {
-    if (!is_repeated(read) || (is_last_of_left_node(read) && !trusts_left_nodes_)) all.push_back(read.op);
+    if (!is_repeated(read) || (is_last_of_left_node(read) && left_nodes_ == LeftNodes::counted)) all.push_back(read.op);
   }
   return all;
 }
@@ -113,47 +118,95 @@ void CatchingUp::note_new_answers(const History& history) {
   }
 }
 
+/// Only keys that are missing updates count.
+std::set<std::size_t> CatchingUp::sessions_that_left_a_node() const {
+  std::set<std::size_t> sessions;
+  for (const Read& read : reads_) {
+    if (behind_.contains(read.key) && is_last_of_left_node(read)) sessions.insert(read.session);
+  }
+  return sessions;
+}
+
 std::optional<CatchingUp::Pass> CatchingUp::next_pass(run::Time now, History history) try {
   history = with_final_marks(std::move(history), final_reads());
   find_keys_behind(history);
   late_.insert(behind_.begin(), behind_.end());
   if (late_.empty()) return std::nullopt;
   note_new_answers(history);
-  bool has_left_node = false;
-  for (const Read& read : reads_) {
-    if (behind_.contains(read.key) && is_last_of_left_node(read)) has_left_node = true, wandering_.insert(read.session);
-  }
+  wandering_.merge(sessions_that_left_a_node());
+  enter(phase_after_pass(history));
 
-  std::optional<Pass> pass = behind_.empty() ? confirming_pass(now) : waiting_pass(now, history);
-  if (!pass && !behind_.empty() && has_left_node && !std::exchange(trusts_left_nodes_, true))
-    pass = Pass{now + 1, std::vector(config_.workload.keys, 1)};
-  if (!pass && complete_at_) unconfirmed_ = unconfirmed_nodes(history, *complete_at_);
-  if (pass) pass_at_ = pass->at, pass->new_clients = wandering_;
+  std::optional<Pass> pass = pass_of_phase(now);
+  if (pass) {
+    pass_at_ = pass->at;
+    pass->new_clients = wandering_;
+  } else if (phase_ == Phase::confirming) {
+    unconfirmed_ = unconfirmed_nodes(history, confirmation_.complete_at);
+  }
   return pass;
 } catch (const UserObjectError&) {  // whoever judges the history reports it
   return std::nullopt;
 }
 
+/// Precondition: some pass has missed an update.
+CatchingUp::Phase CatchingUp::phase_after_pass(const History& history) const {
+  if (behind_.empty()) return Phase::confirming;
+  if (is_undecided_) return Phase::waiting;
+  return is_beyond_cure(history) ? Phase::beyond_cure : Phase::waiting;
+}
+
+void CatchingUp::enter(Phase phase) {
+  const bool begins_confirming = phase == Phase::confirming && phase_ != Phase::confirming;
+  if (begins_confirming) confirmation_ = {.number = confirmation_.number + 1, .complete_at = pass_at_};
+  phase_ = phase;
+}
+
+std::optional<CatchingUp::Pass> CatchingUp::pass_of_phase(run::Time now) {
+  switch (phase_) {
+    case Phase::waiting: return waiting_pass(now);
+    case Phase::confirming: return confirming_pass(now);
+    case Phase::on_time:
+    case Phase::beyond_cure: break;
+  }
+  return std::nullopt;
+}
+
+/// Reads the late keys many times. The passes of one attempt together last as long as the updates were late, and the last reads every key.
 std::optional<CatchingUp::Pass> CatchingUp::confirming_pass(run::Time now) {
-  if (!complete_at_) complete_at_ = pass_at_, confirming_passes_left_ = kConfirmingPasses, ++confirmations_;
-  if (confirming_passes_left_ == 0) return std::nullopt;
-  const bool is_last = --confirming_passes_left_ == 0;
-  const run::Time late_for = std::min(config_.liveness, *complete_at_ - ready_at_ - config_.settle);
-  Pass pass{now + 1 + late_for / static_cast<run::Time>(kConfirmingPasses), std::vector(config_.workload.keys, is_last ? 1 : 0)};
-  const std::size_t reads = confirmations_ * kConfirmingReads / kConfirmingPasses, sessions = config_.workload.sessions;
-  for (const std::size_t key : late_) pass.reads[key] = static_cast<int>((reads + sessions - 1) / sessions);
+  if (confirmation_.passes == kConfirmingPasses) return std::nullopt;
+  ++confirmation_.passes;
+  const bool is_last = confirmation_.passes == kConfirmingPasses;
+  const run::Time late_for = std::min(config_.liveness, confirmation_.complete_at - ready_at_ - config_.settle);
+  const run::Time pause = late_for / static_cast<run::Time>(kConfirmingPasses);
+  const std::size_t reads_per_key = confirmation_.number * kConfirmingReads / kConfirmingPasses;
+  const std::size_t sessions = config_.workload.sessions;
+  const auto reads_per_session = static_cast<int>((reads_per_key + sessions - 1) / sessions);
+  Pass pass{now + 1 + pause, std::vector(config_.workload.keys, is_last ? 1 : 0)};
+  for (const std::size_t key : late_) pass.reads[key] = reads_per_session;
   return pass;
 }
 
-std::optional<CatchingUp::Pass> CatchingUp::waiting_pass(run::Time now, const History& history) {
-  complete_at_.reset();
-  const run::Time first_at = ready_at_ + config_.settle, last_at = first_at + config_.liveness;
-  if (!is_undecided_ && is_beyond_cure(history)) behind_.clear();
-  if (behind_.empty() || pass_at_ >= last_at) return std::nullopt;
-  const run::Time pause = std::max(kFirstPauseOfPasses, std::min(now - first_at, config_.liveness / kPausesInLiveness));
-  Pass pass{std::max(now + 1, std::min(now + pause, last_at)), std::vector(config_.workload.keys, 1)};
-  for (std::size_t key = 0; pass.at < last_at && key < pass.reads.size(); ++key) pass.reads[key] = behind_.contains(key) ? 1 : 0;
+/// Reads the keys that are missing updates, with growing pauses. The pass at the timeout reads every key.
+std::optional<CatchingUp::Pass> CatchingUp::waiting_pass(run::Time now) {
+  const run::Time first_at = ready_at_ + config_.settle;
+  const run::Time last_at = first_at + config_.liveness;
+  if (pass_at_ >= last_at) return pass_after_timeout(now);
+  const run::Time longest_pause = config_.liveness / kPausesInLiveness;
+  const run::Time pause = std::max(kFirstPauseOfPasses, std::min(now - first_at, longest_pause));
+  const run::Time at = std::max(now + 1, std::min(now + pause, last_at));
+  const bool is_last = at >= last_at;
+  Pass pass{at, std::vector(config_.workload.keys, is_last ? 1 : 0)};
+  for (const std::size_t key : behind_) pass.reads[key] = 1;
   return pass;
+}
+
+/// A node that no client reaches any more may have caught up unseen, so its old reads must not make an update count as lost. One more pass
+/// decides without them.
+std::optional<CatchingUp::Pass> CatchingUp::pass_after_timeout(run::Time now) {
+  if (left_nodes_ == LeftNodes::ignored) return std::nullopt;
+  if (sessions_that_left_a_node().empty()) return std::nullopt;
+  left_nodes_ = LeftNodes::ignored;
+  return Pass{now + 1, std::vector(config_.workload.keys, 1)};
 }
 
 /// A node is confirmed by a read after the updates had arrived, or by an earlier one with the same result.
@@ -176,9 +229,15 @@ std::set<std::string> CatchingUp::unconfirmed_nodes(const History& history, run:
 }
 
 run::Lateness CatchingUp::lateness() const {
-  if (!complete_at_ && (behind_.empty() || is_undecided_)) return {};
-  if (!complete_at_) return {.missing_us = pass_at_ - ready_at_, .changed_us = std::max<run::Time>(0, changed_at_ - ready_at_)};
-  return {.runs = 1, .needed_us = *complete_at_ - ready_at_, .unconfirmed = unconfirmed_};
+  switch (phase_) {
+    case Phase::confirming: return {.runs = 1, .needed_us = confirmation_.complete_at - ready_at_, .unconfirmed = unconfirmed_};
+    case Phase::waiting:
+      if (behind_.empty() || is_undecided_) break;  // the checker has failed, or has reached a limit
+      return {.missing_us = pass_at_ - ready_at_, .changed_us = std::max<run::Time>(0, changed_at_ - ready_at_)};
+    case Phase::on_time:
+    case Phase::beyond_cure: break;
+  }
+  return {};
 }
 
 }  // namespace clio

@@ -92,6 +92,20 @@ struct NestedErrors {
   }
 };
 
+/// What one of the final lines of a log contributes to the errors.
+enum class LineKind : std::uint8_t {
+  detail,           ///< An indented line that continues an error which ended with a colon. It counts.
+  rest_of_message,  ///< A further line of an exception's message. It counts.
+  stated_reason,    ///< The line that was taken as the reason for the exit, for lack of a crash report. It counts.
+  diagnostics,      ///< Part of a stack trace or a dump, or the text between two exceptions. It never counts.
+  ordinary,         ///< Any other line. It counts if it is a new error.
+};
+
+/// Python prints this text between an exception and its cause.
+bool links_exceptions(const std::string& line) { return has_any_word(line, {"the above exception"}); }
+
+bool introduces_details(const std::string& line) { return line.ends_with(':') && !has_any_word(line, {"trace", "stack"}); }
+
 /// Reads the final lines of a log, and collects its error lines and its reports of crashes.
 struct ErrorCollector {
   const CrashReason& reason;
@@ -113,23 +127,74 @@ struct ErrorCollector {
     return report && at - report->at < kSurvivedAfter && (report->is_uncaught || (report->is_failed_check && !report->place.empty()));
   }
 
+  [[nodiscard]] bool is_detail(const std::string& line) const {
+    if (finder.latest() || errors.empty() || details_left == 0) return false;
+    return is_part_of_stack(line) && line.find_first_not_of(" \t") != std::string::npos;
+  }
+
+  /// The message of an exception may have several lines, which come in one write.
+  [[nodiscard]] bool is_rest_of_message(const std::string& line, run::Time at) const {
+    const std::optional<CrashReason>& report = finder.latest();
+    if (!report || at != report->at || line == report->line) return false;
+    return !is_diagnostics(line, at);
+  }
+
+  [[nodiscard]] bool is_stated_reason(const std::string& line) const {
+    if (finder.latest() && is_part_of_stack(line)) return false;
+    return reason.lines.empty() && reason.line.find(line) != std::string::npos;
+  }
+
+  [[nodiscard]] bool is_diagnostics(const std::string& line, run::Time at) const {
+    return is_part_of_stack(line) || is_in_dump(at) || links_exceptions(line);
+  }
+
+  [[nodiscard]] LineKind kind_of(const std::string& line, run::Time at) const {
+    if (is_detail(line)) return LineKind::detail;
+    if (is_rest_of_message(line, at)) return LineKind::rest_of_message;
+    if (is_stated_reason(line)) return LineKind::stated_reason;
+    if (is_diagnostics(line, at)) return LineKind::diagnostics;
+    return LineKind::ordinary;
+  }
+
+  void note_latest_report() {
+    const std::optional<CrashReason>& report = finder.latest();
+    if (!report) return;
+    reports.erase(reports.upper_bound(report->number), reports.end());  // a later one only passed it on
+    if (!report->only_names_signal) reports.insert_or_assign(report->number, *report);
+  }
+
+  void note_possible_cause(const std::string& line, run::Time at) {
+    if (announces_end(line)) return;
+    if (is_error_line(line) || at >= reason.at - kInOneGo) before_end = line;
+  }
+
+  void count_details(const std::string& line, LineKind kind) {
+    if (kind == LineKind::detail) {
+      --details_left;
+    } else {
+      details_left = introduces_details(line) ? kDetailsMax : 0;
+    }
+  }
+
   void take(const std::string& line, run::Time at) {
     finder.take(line, at);
     nested.take(line);
-    const std::optional<CrashReason>& report = finder.latest();
-    if (report) reports.erase(reports.upper_bound(report->number), reports.end());  // a later one only passed it on
-    if (report && !report->only_names_signal) reports.insert_or_assign(report->number, *report);
-    const bool is_last_word = reason.lines.empty() && reason.line.find(line) != std::string::npos && !(report && is_part_of_stack(line));
-    const bool links_exceptions = has_any_word(line, {"the above exception"});
-    // The message of an exception may have several lines, which come in one write.
-    const bool continues_message = report && at == report->at && line != report->line && !is_part_of_stack(line) && !is_in_dump(at);
-    const bool is_detail =
-        !report && line.find_first_not_of(" \t") != std::string::npos && !errors.empty() && is_part_of_stack(line) && details_left > 0;
-    details_left = is_detail ? details_left - 1 : line.ends_with(':') && !has_any_word(line, {"trace", "stack"}) ? kDetailsMax : 0;
-    if (is_detail || (continues_message && !links_exceptions)) return add_line(errors, line.substr(line.find_first_not_of(" \t")));
-    if (!is_last_word && (is_part_of_stack(line) || is_in_dump(at) || links_exceptions)) return;
-    if (is_last_word || (is_error_line(line) && is_new(line, at))) add_line(errors, line);
-    if (!announces_end(line) && (is_error_line(line) || at >= reason.at - kInOneGo)) before_end = line;
+    note_latest_report();
+    const LineKind kind = kind_of(line, at);
+    count_details(line, kind);
+    switch (kind) {
+      case LineKind::detail:
+      case LineKind::rest_of_message: add_line(errors, line.substr(line.find_first_not_of(" \t"))); break;
+      case LineKind::stated_reason:
+        add_line(errors, line);
+        note_possible_cause(line, at);
+        break;
+      case LineKind::ordinary:
+        if (is_error_line(line) && is_new(line, at)) add_line(errors, line);
+        note_possible_cause(line, at);
+        break;
+      case LineKind::diagnostics: break;
+    }
   }
 };
 
