@@ -53,6 +53,10 @@ std::vector<ProposedEntry> candidates_for(const Symptom& symptom) {
     return {{.entry = {.log = "/^" + plain_pattern(finding.code) + ": /", .as = {symptom.kind}},
              .note = "this entry matches every failure of this check; to narrow it, add the last line of the check's output to \"log\""}};
   }
+  if (finding.grade == Grade::not_available) {  // the description of a hang is Clio's own text, which may be reworded
+    const std::string log = finding.code.empty() ? "" : "/" + plain_pattern(finding.code) + "/";
+    return {{.entry = {.log = log, .as = {symptom.kind}}, .note = note_on_breadth(finding)}};
+  }
   std::vector<std::string> logs, names, places;
   if (finding.ending || !masked.empty()) logs = {whole(plain_pattern(masked)), whole(plain_pattern(masked_quotes(masked)))};
   if (!finding.code.empty() && line != finding.code && line.find(finding.code) != std::string::npos)

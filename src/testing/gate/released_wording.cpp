@@ -1,4 +1,6 @@
-// When you reword a sentence that can appear in a finding, add the changed phrase to this table.
+// This table is frozen. Up to version 0.7, the gate suggested `known` entries that quoted the descriptions of hangs and invalid runs, so
+// those descriptions must keep their wording. Today's suggestions use only codes, fields and the servers' own messages.
+//
 // Tested by tests/testing/gate/released_entries_test.cpp.
 #include "src/testing/gate/released_wording.hpp"
 

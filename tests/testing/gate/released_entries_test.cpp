@@ -44,6 +44,12 @@ TEST_F(ReleasedEntries, MatchFailingUpdates) {
   EXPECT_TRUE(matches("(the last attempted update: write k")) << "today's wording of the same sentence";
 }
 
+TEST_F(ReleasedEntries, AreNoLongerSuggestedWithTheDescriptionOfAHang) {
+  set_flaws("read-only");
+  gate();
+  EXPECT_NE(said().find(R"("log": "/no update succeeds/")"), std::string::npos) << said();
+}
+
 TEST_F(ReleasedEntries, MatchAHangOfTheIncludedStore) {
   config_["workloads"]["w"] = {{"liveness", "1us"}, {"duration", "300ms"}, {"deadline", "12ms"}};
   config_["faults"]["f"] = "delay_mean=3000";
@@ -95,9 +101,9 @@ std::string product_sources() {
 
 TEST(ReleasedWording, ListsPhrasesThatTheProgramStillUses) {
   const std::string sources = product_sources();
-  ASSERT_FALSE(rewordings().empty());
+  ASSERT_EQ(rewordings().size(), 55U) << "the table is frozen; keep the wording of the finding instead";
   for (const Rewording& one : rewordings())
-    EXPECT_NE(sources.find(one.today), std::string::npos) << "update this phrase in released_wording.cpp: " << one.today;
+    EXPECT_NE(sources.find(one.today), std::string::npos) << "users' entries may quote this phrase, so restore it: " << one.today;
 }
 
 }  // namespace
