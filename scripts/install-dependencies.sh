@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs any missing Debian (or Ubuntu) packages that Clio needs. Root or sudo is required only if a package is missing.
 # Without apt, it only prints what to install. The main options are:
-#   --only-program  only the packages needed to build the program, and none for tests or packaging
+#   --only-program  only the packages needed to build the program and run its examples, and none for tests or packaging
 #   --lint, --tidy  the linters
 #   --fuzz          the compiler for the fuzz targets
 #   --valgrind      Valgrind, which counts instructions
@@ -13,8 +13,8 @@
 #   --npm           npm, which downloads the packages of tests/applications
 set -euo pipefail
 
-packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev)
-[[ $* == *--only-program* ]] || packages+=(libgtest-dev libbenchmark-dev python3 python3-venv python3-pip pkgconf strace dpkg-dev file universal-ctags jq)
+packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev python3)
+[[ $* == *--only-program* ]] || packages+=(libgtest-dev libbenchmark-dev python3-venv python3-pip pkgconf strace dpkg-dev file universal-ctags jq)
 clients=(libhiredis-dev libpq-dev libzookeeper-mt-dev libssl-dev)
 browser=()
 for wanted in "$@"; do

@@ -61,7 +61,8 @@ Exit status (if several apply, the order of precedence is 4, 2, 1, 3, 0):
   0  every model passed with -m holds; without -m, all models were decided (satisfied or violated)
   1  a model passed with -m is violated
   2  bad usage, unreadable input, or a model passed with -m does not apply to the history or
-     is untested, for example because there are no reads (see --allow-untested)
+     is untested, for example because every read failed (see --allow-untested). A history in
+     which no client attempted a read only causes a warning
   3  a model is undecided, because a limit was reached or the check was interrupted
   4  internal error)";
 
@@ -130,7 +131,7 @@ class CheckCommand final : public Command {
     command.add_option("--certificate", certificate_, "Write a certificate: a proof of the verdict that 'clio verify' can check. Requires one model and one history")->type_name("OUT")->group(kOutput);
     CLI::Option* json_file = command.add_option("--json-file", json_file_, "Write the verdicts as JSON, in addition to the usual output")->type_name("OUT")->group(kOutput);
     command.add_option("--junit", junit_, "Write the verdicts as JUnit XML")->type_name("OUT")->group(kOutput);
-    command.add_flag("--allow-untested", allow_untested_, "With -m, do not fail if the history could not have violated the model, for example because it has no reads");
+    command.add_flag("--allow-untested", allow_untested_, "With -m, do not fail if the history could not have violated the model, for example because every read failed");
     command.add_flag("--no-future-reads", no_future_reads_, "Add this rule to every model: a read must not return the value of a write that began after the read ended")
         ->excludes("--certificate");
     colour_.add(command);

@@ -20,7 +20,7 @@ run takes half a minute, and eight run at a time.
 Examples:
   clio compare cdn                   measure the benefit of read-only replicas near the clients
   clio compare failures --seeds 50   run more seeds, to catch rare data loss
-  clio compare systems --seeds 3     compare Redis, PostgreSQL, etcd and ZooKeeper, if installed
+  clio compare systems --rows N      measure one configuration of a real store that is installed
 
 Exit status:
   0  the table was printed, even if it shows violations

@@ -22,7 +22,7 @@ Exit status:
   4  internal error)help";
 
 constexpr const char* kManFooter = R"(Examples:
-  clio man | man -l -    read the page
+  clio man >clio.1    save the page; 'man -l clio.1' shows it
 
 Exit status:
   0  the page was printed

@@ -1,4 +1,4 @@
-// The layout of --help. It reads the same view of a command as the manual page and the completion scripts.
+// The layout of -h and --help. It reads the same view of a command as the manual page and the completion scripts.
 //
 // Tested by tests/apps/cli/help_test.cpp.
 #include "src/apps/cli/help.hpp"
@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "src/apps/cli/command_line.hpp"
+#include "src/apps/cli/short_help.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
 
@@ -93,6 +94,25 @@ std::string take_examples(std::string& footer) {
   return examples;
 }
 
+void add_option_row(std::vector<HelpGroup>& groups, const std::string& heading, const OptionView& option) {
+  const bool long_only = option.names.front().starts_with("--");
+  add_row(groups, heading, (long_only ? "    " : "") + as_typed(option), described_with_default(option));
+}
+
+std::string opening(const CommandView& command) {
+  return wrapped(command.description, kHelpWidth, "") + "\n\n" + usage_line(command) + "\n\n";
+}
+
+std::string short_help_of_program(const CLI::App& program) {
+  const CommandView view = view_of_command(program);
+  HelpRows rows;
+  for (const std::string_view name : common_commands())
+    rows.emplace_back(name, program.get_subcommand(std::string(name))->get_description());
+  std::string footer = view.footer;
+  return opening(view) + help_section("Common commands", rows) + take_examples(footer) +
+         "'clio --help' lists all commands, and 'clio COMMAND -h' shows the usual options of one.\n";
+}
+
 }  // namespace
 
 std::string help_section(const std::string& heading, const HelpRows& rows) { return laid_out({{.heading = heading, .rows = rows}}); }
@@ -105,13 +125,38 @@ std::string help_text(const CLI::App& app, CLI::AppFormatMode mode) {
   }
   for (const OptionView& option : command.options) {
     if (app.get_help_all_ptr() != nullptr && mode != CLI::AppFormatMode::All && option.group.starts_with("Protocol")) continue;
-    const bool long_only = option.names.front().starts_with("--");
-    add_row(groups, option.group, (long_only ? "    " : "") + as_typed(option), described_with_default(option));
+    add_option_row(groups, option.group, option);
   }
   std::string footer = command.footer;
   // A command with --help-all has so many options that nobody would find examples below them.
   const std::string examples = app.get_help_all_ptr() != nullptr ? take_examples(footer) : "";
-  return wrapped(command.description, kHelpWidth, "") + "\n\n" + usage_line(command) + "\n\n" + examples + laid_out(groups) + footer + "\n";
+  return opening(command) + examples + laid_out(groups) + footer + "\n";
+}
+
+HelpLength help_length_in(std::span<const std::string> arguments) {
+  const auto is_long = [](const std::string& word) { return word.starts_with("--help"); };
+  return std::ranges::any_of(arguments, is_long) ? HelpLength::complete : HelpLength::one_screen;
+}
+
+const char* help_description(std::string_view command) {
+  return usual_options(command).empty() ? "Show this help and exit" : "Show the usual options (-h), or all options (--help)";
+}
+
+std::string short_help_text(const CLI::App& app) {
+  if (app.get_parent() == nullptr) return short_help_of_program(app);
+  const CommandView command = view_of_command(app);
+  const std::span<const std::string_view> usual = usual_options(command.name);
+  if (usual.empty()) return help_text(app);
+  std::vector<HelpGroup> groups;
+  for (const OptionView& option : command.options) {
+    if (option.positional) add_option_row(groups, option.group, option);
+  }
+  for (const OptionView& option : command.options) {
+    if (std::ranges::count(usual, option.names.back()) > 0) add_option_row(groups, "Usual options", option);
+  }
+  std::string footer = command.footer;
+  return opening(command) + laid_out(groups) + take_examples(footer) + "'clio " + command.name +
+         " --help' shows all options and the exit statuses.\n";
 }
 
 }  // namespace clio

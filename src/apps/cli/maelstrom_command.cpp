@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "src/apps/cli/command_line.hpp"
 #include "src/apps/cli/help.hpp"
 #include "src/apps/cli/known_words.hpp"
 #include "src/apps/cli/maelstrom_seeds.hpp"
@@ -62,7 +63,7 @@ void describe_options(CLI::App& command, Subcommand subcommand) {
 CLI::App& describe_maelstrom(CLI::App& program) {
   const auto add = [](CLI::App& parent, const char* name, const char* description, const char* examples) -> CLI::App& {
     CLI::App& command = *parent.add_subcommand(name, description)->group("Commands")->footer(std::string(examples) + kMaelstromStatuses);
-    command.get_help_ptr()->description("Show this help and exit");
+    command.get_help_ptr()->description(help_description(full_name_of(command)));
     return command;
   };
   CLI::App& command =
@@ -87,10 +88,11 @@ class MisplacedMaelstrom final : public Command {
   ExitStatus run(Console& /*console*/) override { throw UsageError("maelstrom must be the first argument"); }
 };
 
-int print_maelstrom_help(const std::string& subcommand, Console& console) {
+int print_maelstrom_help(const std::string& subcommand, HelpLength length, Console& console) {
   CLI::App program("", "clio");
   const CLI::App& command = describe_maelstrom(program);
-  console.out << help_text(subcommand.empty() ? command : *command.get_subcommand(subcommand));
+  const CLI::App& shown = subcommand.empty() ? command : *command.get_subcommand(subcommand);
+  console.out << (length == HelpLength::one_screen ? short_help_text(shown) : help_text(shown));
   return 0;
 }
 
@@ -188,10 +190,10 @@ std::string subcommand_refusal(const std::string& name) {
 
 int run_subcommand(std::span<const std::string> all, Console& console) {
   const std::string name = all.empty() ? "" : all.front();
-  if (name == "--help" || name == "-h") return print_maelstrom_help("", console);
+  if (name == "--help" || name == "-h") return print_maelstrom_help("", help_length_in(all), console);
   if (name != "test" && name != "analyze") throw UsageError(subcommand_refusal(name));
   const Words words(name == "test" ? Subcommand::test : Subcommand::analyze, all.subspan(1));
-  if (words.has("--help")) return print_maelstrom_help(name, console);
+  if (words.has("--help")) return print_maelstrom_help(name, help_length_in(all), console);
   if (name == "analyze") return analyze_stored_run(words, console);
   const Screen screen = maelstrom_screen(words, console);
   Request request = request_of(words);

@@ -12,6 +12,7 @@ namespace clio {
 namespace {
 
 constexpr const char* kPlaygroundFooter = R"help(Examples:
+  scripts/playground.sh                     if you built Clio from source, build the playground
   xdg-open "$(clio playground)"             open the playground in your browser
   cp "$(clio playground)" site/index.html   put it on a web site
 

@@ -27,12 +27,9 @@ namespace clio {
 namespace {
 
 constexpr const char* kProgramFooter = R"(Examples:
-  clio check history.jsonl                  show which models hold, and explain the violations
   clio check -m linearizable history.jsonl  exit with 1 if the history is not linearizable
-  clio try --help                           test your own key-value store with one command
-  clio gate gate.json                       run a test with many seeds, and shrink any failures
-  clio recipe run redis                     see how Redis loses acknowledged writes
-  clio check --help                         show the options, examples and exit statuses of check
+  clio try -h                               learn how to test your server; try writes a gate file
+  clio gate gate.json                       run a gate file's test, and shrink any failures
 
 Exit status (see each command's help for details):
   0  success; every model passed with -m holds
@@ -63,28 +60,43 @@ std::string shell_words(std::span<const std::string> arguments) {
   return joined(arguments, " ", [](const std::string& word) { return shell_quoted(word); });
 }
 
+/// "help COMMAND" stands for "COMMAND --help".
+std::vector<std::string> with_help_as_option(std::span<const std::string> arguments) {
+  std::vector<std::string> words(arguments.begin(), arguments.end());
+  if (words.empty() || words.front() != "help") return words;
+  std::erase(words, "help");
+  words.emplace_back("--help");
+  return words;
+}
+
 /// The command line: the commands and what CLI11 knows of them.
 class Program {
  public:
   /// `called`: the first argument. A command that is called needs no other one, except for those that tell of all; the options of all take longer than a small history.
   explicit Program(std::string_view called) : app_("Clio finds consistency bugs in replicated stores. It checks recorded histories against models such as linearizability, and tests unmodified servers in a deterministic simulator.", "clio") {
     app_.set_version_flag("--version", std::string("clio ") + kVersion, "Show the version and exit");
-    app_.get_help_ptr()->description("Show this help and exit");
+    app_.get_help_ptr()->description("Show the common commands (-h), or all commands (--help)");
     app_.require_subcommand(1);
     app_.footer(kProgramFooter);
-    app_.formatter_fn([](const CLI::App* app, const std::string&, CLI::AppFormatMode mode) { return help_text(*app, mode); });
+    app_.formatter_fn([this](const CLI::App* app, const std::string&, CLI::AppFormatMode mode) {
+      return help_length_ == HelpLength::one_screen ? short_help_text(*app) : help_text(*app, mode);
+    });
     const bool alone = called != "completion" && called != "man" && std::any_of(std::begin(kCommands), std::end(kCommands), [&](const Named& command) { return command.name == called; });
     for (const Named& named : kCommands) {
       if (alone && named.name != called) continue;
       std::unique_ptr<Command> command = named.add(app_);
       CLI::App* subcommand = app_.get_subcommand(std::string(named.name))->group(named.group);
-      subcommand->get_help_ptr()->description("Show this help and exit");
+      subcommand->get_help_ptr()->description(help_description(named.name));
       commands_.emplace_back(subcommand, std::move(command));
     }
   }
 
   ExitStatus run(std::span<const std::string> arguments, Console& console) {
-    if (arguments.empty()) throw UsageError("a command is required; 'clio --help' lists the commands");
+    if (arguments.empty()) {
+      console.err << short_help_text(app_);
+      return ExitStatus::unusable;
+    }
+    help_length_ = help_length_in(arguments);
     if (!arguments.front().starts_with("-") && !known(arguments.front())) {
       throw UsageError("unknown command \"" + arguments.front() + "\"; " + instead_of(arguments));
     }
@@ -144,12 +156,15 @@ class Program {
   }
 
   CLI::App app_;
+  HelpLength help_length_ = HelpLength::complete;
   std::vector<std::pair<CLI::App*, std::unique_ptr<Command>>> commands_;
 };
 
 }  // namespace
 
-int run_program(std::span<const std::string> arguments, Console& behind) {
+int run_program(std::span<const std::string> typed, Console& behind) {
+  const std::vector<std::string> words = with_help_as_option(typed);
+  const std::span<const std::string> arguments = words;
   RawConsole raw{.out = behind.out, .err = behind.err};
   const bool never_coloured = false;
   PrintableBuffer printable_out(raw.out, raw.coloured), printable_err(raw.err, never_coloured);

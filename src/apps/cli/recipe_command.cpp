@@ -18,6 +18,7 @@
 #include "checker/platform/platform.hpp"
 #include "src/apps/cli/command.hpp"
 #include "src/apps/cli/gate_session.hpp"
+#include "src/apps/cli/help.hpp"
 #include "src/apps/cli/installed.hpp"
 #include "src/apps/cli/options.hpp"
 #include "src/apps/cli/parsed_command.hpp"
@@ -34,8 +35,8 @@ constexpr int kSeedsMax = 1'000'000'000;
 
 constexpr const char* kRecipeFooter = R"(Examples:
   clio recipe                                 list the recipes and the programs that they need
-  clio recipe run nats                        reproduce NATS's data loss, and check its guarantees
-  clio recipe run nats --with ~/nats/bin      do the same with your own build of the server
+  clio recipe run RECIPE                      reproduce a store's known issues
+  clio recipe run RECIPE --with DIR           do the same with your own build of the server
   clio recipe copy starter-http my-gate       create a gate for your own server
   clio recipe run ./my-gate                   run that copy
 
@@ -146,7 +147,7 @@ class RecipeCommand final : public Command {
     command.footer(kRecipeFooter)->require_subcommand(0, 1);
     const auto add = [&](const char* name, const char* description) {
       CLI::App* action = command.add_subcommand(name, description)->group("Commands")->footer(kRecipeFooter);
-      action->get_help_ptr()->description("Show this help and exit");
+      action->get_help_ptr()->description(help_description("recipe " + action->get_name()));
       action->add_option("RECIPE", name_, "A name from 'clio recipe', or the directory of a copied recipe")->type_name("")->required();
       return action;
     };

@@ -47,9 +47,8 @@ A number without a unit means microseconds.
 Examples:
   clio record --server 'python3 node.py {id} {folder} {ports}' --nodes 3 \
               --client 'python3 client.py {ports}' --faults swarm --seed 7 -o run.jsonl
-  clio record --system etcd --launch --runtime sim --faults all --duration 60s -o run.jsonl
+  clio record --system SYSTEM --launch --runtime sim --faults all --duration 60s -o run.jsonl
   clio record --client 'python3 client.py' --clients 8 --ops 2000 -o run.jsonl
-  clio record --system redis --launch --reads any --faults crash,pause -o run.jsonl
   clio record --protocol quorum --nodes 5 --faults all --seed 7 -o run.jsonl
   clio record --protocol async-primary-backup --faults crash,loss=0.05 -o run.jsonl
   clio record --scenario histories/lecture/scenarios/async_failover.json

@@ -44,7 +44,7 @@ Examples:
   clio try --server './kv {port} {other_ports}' --api command \
            --write './kvctl {address} put {key} {value}' --read './kvctl {address} get {key}'
   clio try --compose compose.yaml --write 'PUT /kv/{key} {value}' --read 'GET /kv/{key}'
-  clio try --nodes 1 --server 'redis-server --port {port}' --api resp --faults swarm,-crash
+  clio try --nodes 1 --server './kv --port {port}' --api resp --faults swarm,-crash
 
 Exit status:
   0  no run failed

@@ -39,7 +39,7 @@ Exit status:
   1  a model is violated
   2  bad usage, or the recording is unreadable, malformed or was replaced
   3  a model is undecided, some lines were not checked, or the recording could not have violated
-     a model (for example, because it has no reads)
+     a model (for example, because every read failed)
   4  internal error)";
 
 using Clock = std::chrono::steady_clock;

@@ -50,7 +50,7 @@ ENDINGS = {r"^(clio watch .*)": r"\1 --idle 0", r"--test-count 100": "--test-cou
 FAILING = ("clio explore --protocol paxos --approach", "clio explore --protocol quorum", "clio explore --protocol async",
            "clio elle-cli --model list-append", "clio elle-cli --model set-full", "clio replay")
 # These need a real store or the user's own, a desktop, or a person who ends them. Only their options are checked.
-NOT_RUN = r"recipe run|--system |clio try --(server|nodes|compose)|compare systems|clio debug|clio node|clio playground|man -l"
+NOT_RUN = r"recipe run|--system |clio try --(server|nodes|compose)|compare systems|clio debug|clio node|playground"
 
 
 def printed(*arguments):

@@ -2,12 +2,15 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <iterator>
+#include <regex>
 #include <sstream>
 #include <string>
 #include <vector>
 
 #include "adapters/format.hpp"
+#include "src/apps/cli/short_help.hpp"
 #include "tests/apps/cli/run_clio.hpp"
 
 namespace clio {
@@ -55,6 +58,24 @@ TEST(Help, HasAtMost100ColumnsInEveryLine) {
       EXPECT_FALSE(line.ends_with(' ')) << command << ": " << line;
     }
   }
+}
+
+TEST(Help, FitsOnOneScreenWithTheShortOption) {
+  for (const std::string& command : commands_with_help()) {
+    const test::Said said = said_with_option(command, "-h");
+    EXPECT_EQ(said.status, 0) << command;
+    EXPECT_LE(std::ranges::count(said.text, '\n'), 40) << said.text;
+    EXPECT_NE(said.text.find("\nExamples:\n"), std::string::npos) << said.text;
+    for (const std::string_view option : usual_options(command)) {
+      const std::regex row("\n  (-., |    )(--[a-z]+, )?" + std::string(option) + "[ \n]");
+      EXPECT_TRUE(std::regex_search(said.text, row)) << command << " has no option " << option;
+    }
+  }
+}
+
+TEST(Help, IsAlsoACommand) {
+  for (const std::string& command : commands_with_help()) EXPECT_EQ(said_with_option("help", command).text, help_of(command));
+  EXPECT_EQ(said_with_option("help", "chek").status, 2);
 }
 
 TEST(Help, HasExamplesAndTheExitStatusesOfEachCommand) {
