@@ -74,7 +74,7 @@ class Translation {
   [[nodiscard]] Json role_of(const Group& group) const {
     Json role{{"image", group.services.front()->image}};
     if (std::ranges::all_of(group.services, &Service::runs_once)) role["faults"] = false;
-    if (std::ranges::any_of(group.services, [](const Service* service) { return service->ports.empty(); })) role["port"] = "none";
+    if (std::ranges::all_of(group.services, [](const Service* service) { return service->ports.empty(); })) role["port"] = "none";
     for (const Service* service : group.services) {
       for (std::size_t replica = 0; replica < service->nodes.size(); ++replica)
         role["containers"].push_back(container_of(group, *service, replica));
@@ -102,8 +102,7 @@ class Translation {
     if (!service.published.empty()) container["port"] = service.published.front();
     add("healthcheck", healthcheck_of(service));
     add("depends_on", dependencies_of(service));
-    // A service without ports is often a job that sets up the cluster.
-    if (service.runs_once || service.ports.empty()) container["exits"] = service.runs_once ? "once" : "maybe";
+    if (service.runs_once || may_be_job(service, group)) container["exits"] = service.runs_once ? "once" : "maybe";
     if (is_restarted(service)) container["retries_start"] = true;
     return container;
   }

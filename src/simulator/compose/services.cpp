@@ -64,9 +64,14 @@ std::string without_digits(std::string name) {
 }
 
 /// Numbered services such as node1 and node2 often differ in their ports, because they also run without containers.
+bool is_numbered(const Service& service) { return without_digits(service.name) != service.name; }
+
+/// One image often serves several purposes. Without ports, only the names tell etcd1 and etcd2 from db1 and db2.
 bool belong_together(const Service& one, const Service& other) {
-  const bool are_alike = one.ports == other.ports || without_digits(one.name) == without_digits(other.name);
-  return are_alike && have_same_image(one, other) && one.runs_once == other.runs_once;
+  if (!have_same_image(one, other) || one.runs_once != other.runs_once) return false;
+  if (without_digits(one.name) == without_digits(other.name)) return true;
+  if (one.ports != other.ports) return false;
+  return !one.ports.empty() || (!is_numbered(one) && !is_numbered(other));
 }
 
 /// Returns lowercase letters, digits and -, beginning with a letter. The result may be empty.
@@ -115,6 +120,13 @@ const Json& field_of(const Json& object, const std::string& name) {
 bool have_same_image(const Service& one, const Service& other) {
   const Json& build = field_of(one.fields, "build");
   return one.image == other.image || (!build.is_null() && build == field_of(other.fields, "build"));
+}
+
+bool may_be_job(const Service& service, const Group& group) {
+  const auto is_sibling = [&](const Service* other) {
+    return other != &service && without_digits(other->name) == without_digits(service.name);
+  };
+  return service.ports.empty() && service.nodes.size() == 1 && std::ranges::none_of(group.services, is_sibling);
 }
 
 std::vector<Service> services_in(const Json& model, const Request& request) {

@@ -43,5 +43,7 @@ struct Group {
 
 /// True if the two services have the same image or the same `build` definition.
 [[nodiscard]] bool have_same_image(const Service& one, const Service& other);
+/// True for a service that has no ports and is not one of several replicas. Such a service often sets up the cluster and then exits.
+[[nodiscard]] bool may_be_job(const Service& service, const Group& group);
 
 }  // namespace clio::compose

@@ -69,7 +69,8 @@ class IgnoredFields {
 
 void check_fields(const Service& service, IgnoredFields& ignored) {
   for (const auto& [name, value] : service.fields.items()) {
-    const bool is_default = is_unset(value) || (name == "network_mode" && value == "bridge");
+    const bool is_default =
+        is_unset(value) || (name == "network_mode" && value == "bridge") || (name == "stop_signal" && value == "SIGTERM");
     if (is_default || name.starts_with("x-") || std::ranges::count(kHonoured, name) + std::ranges::count(kWithoutEffect, name) > 0)
       continue;
     for (const auto& [rejected, why] : kRejected) {
@@ -82,8 +83,11 @@ void check_fields(const Service& service, IgnoredFields& ignored) {
 }
 
 void check_mounts(const Json& model, const Service& service, IgnoredFields& ignored) {
+  std::set<std::string> volumes;
   for (const Json& mount : field_of(service.fields, "volumes")) {
     const std::string type = mount.at("type"), source = mount.value("source", "");
+    if (type == "volume" && !source.empty() && !volumes.insert(source).second)
+      reject(service.name, "volumes", "it mounts the volume " + source + " twice, and each mount would be a separate directory");
     const bool is_socket = source.ends_with(".sock") || std::filesystem::is_socket(source);
     if (type == "bind" && is_socket) reject(service.name, "volumes", "nodes cannot reach the machine's socket " + source);
     if (type == "tmpfs") ignored.add(service, "tmpfs");

@@ -53,7 +53,12 @@ bool is_memory_fault(const run::Ending& how) {
 
 }  // namespace
 
+void NodeDisks::empty_shared_memory(std::size_t node) {
+  if (machines_ != nullptr) machines_->empty_shared_memory(host_of_node(node));
+}
+
 void NodeDisks::adopt_files(std::size_t node) {
+  empty_shared_memory(node);
   if (machines_ != nullptr) machines_->adopt_files(host_of_node(node));
   if (node < nodes_.size()) nodes_[node].damaged = nodes_[node].awaits_repair = false;
 }
@@ -72,6 +77,7 @@ NodeDisks::Lost NodeDisks::crash(std::size_t node, const run::Fault& fault, run:
   machines_->go_silent(host_of_node(node));
   for (const run::Node peer : fault.lost_to) machines_->lose_in_flight(host_of_node(node), host_of_node(index(peer)));
   kill();
+  empty_shared_memory(node);
   auto [losses, format, files] = machines_->forget_unsynced(host_of_node(node), {fault.torn, config_.faults.garbage});
   run::FaultEffect& effect = effects_[run::kPowerFailures];
   ++effect.came;

@@ -26,6 +26,8 @@ class NodeDisks {
   /// Makes all files that the node has written so far durable. Call this after the `setup` command has finished.
   void end_setup(std::size_t node);
   void make_durable();
+  /// Deletes the files in the node's /dev/shm, as a reboot or the restart of a container does.
+  void empty_shared_memory(std::size_t node);
 
   [[nodiscard]] bool loses_power(const run::Fault& crash) const { return config_.faults.forgets != 0 && !crash.kill; }
   /// Describes the unsynced changes that the disk lost in a crash, such as "the rename of a to b". `in_short` lists the first few changes,

@@ -103,6 +103,7 @@ void NodeProcesses::run_node(Node& node) {
     node.set_up = !first.is_setup;
   }
   if (node.processes.back().has_finished) return;  // a container has one process
+  if (node.container != nullptr && !first.is_setup && !node.runs_any()) disks_.empty_shared_memory(node.number);
   if (node.set_up && !std::exchange(node.traced_as_running, true))
     events_.trace({.what = What::started, .node = run::node_at(node.number)});
   for (Process& process : node.processes) {

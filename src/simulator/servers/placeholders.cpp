@@ -206,6 +206,13 @@ class PlaceholderFiller {
     return entries[node];
   }
 
+  /// Outside an image, the node's directory is the image's root, and the node's own {folder} lies below it.
+  [[nodiscard]] std::string folder_of(std::size_t node) const {
+    const std::string folder = runtime_->seen_folder() + "/" + node_name(run::node_at(node), launch_.roles);
+    const bool is_seen_from_outside = launch_.container_of(node) != nullptr && view_.at_home != node;
+    return is_seen_from_outside ? folder + folder : folder;
+  }
+
   std::optional<std::string> single(std::string_view name, std::size_t node) {
     if (name == "id") return view_.is_client ? std::to_string(view_.id) : id_text(view_.id);
     if (name == "nodes") return std::to_string(group().size);
@@ -214,7 +221,7 @@ class PlaceholderFiller {
     if (name == "identity" && !launch_.members.empty() && node < launch_.nodes)
       return id_text(node - group().first + group().size * view_.changes->members.returns_of(run::node_at(node)));
     const std::string called = node_name(run::node_at(node), launch_.roles);
-    if (name == "folder") return runtime_ == nullptr ? "" : runtime_->seen_folder() + "/" + called;
+    if (name == "folder") return runtime_ == nullptr ? "" : folder_of(node);
     const bool simulated = runtime_ != nullptr && runtime_->kind() == RuntimeKind::sim;
     std::string host = cluster_.has_roles() && simulated ? called : "127.0.0.1";
     if (name == "host" && cluster_.has_roles()) return host;

@@ -53,9 +53,11 @@ void RunFolder::claim(const std::vector<std::string>& data_folders) {
     throw std::runtime_error("another run is using this directory; pass a different directory");
 
   std::set<std::string> earlier;
+  std::set<std::string> left;  // directories of nodes with other names, which a later run may use again
   std::ifstream list(path_ / kMadeByClio);
   for (std::string name; std::getline(list, name);) {
-    if (names_data_or_logs(name) || std::ranges::count(data_folders, name) > 0) earlier.insert(name);
+    const bool is_replaced = names_data_or_logs(name) || std::ranges::count(data_folders, name) > 0;
+    (is_replaced ? earlier : left).insert(name);
   }
   std::vector<std::string> needed{"logs", kAssertions};
   needed.insert(needed.end(), data_folders.begin(), data_folders.end());
@@ -66,6 +68,9 @@ void RunFolder::claim(const std::vector<std::string>& data_folders) {
 
   for (const std::string& name : earlier) std::filesystem::remove_all(path_ / name);
   std::ofstream made(path_ / kMadeByClio);
+  for (const std::string& name : left) {
+    if (std::filesystem::exists(path_ / name)) made << name << std::endl;
+  }
   for (const std::string& name : needed) {
     made << name << std::endl;
     std::filesystem::create_directory(path_ / name);

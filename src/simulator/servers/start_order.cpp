@@ -10,7 +10,6 @@ namespace {
 
 /// Dependent nodes start this much later, and health checks repeat this often. An engine needs about as long to start a container.
 constexpr run::Time kStartStep = 500 * run::kMillisecond;
-constexpr run::Time kHealthCheckMax = 10 * run::kSecond;
 
 }  // namespace
 
@@ -73,7 +72,8 @@ void StartOrder::check_health(std::size_t node) {
   const bool is_hopeless =
       !one.can_be_checked || servers_[node].processes.back().has_finished || runtime_.now() >= last_progress_ + timeout_;
   if (is_hopeless && !is_needed_healthy(node)) return give_up_check(node);
-  if (!servers_[node].runs_any() || (one.check && runtime_.now() < one.check_began + kHealthCheckMax)) return;
+  const run::Time check_max = timeout_ / 2;  // leaves time for another attempt if a check hangs
+  if (!servers_[node].runs_any() || (one.check && runtime_.now() < one.check_began + check_max)) return;
 
   Runtime::Command command = servers_[node].in_container(servers_[node].fill_each(servers_[node].container->healthcheck));
   command.name = "health check of " + servers_[node].name;

@@ -51,6 +51,7 @@ class Kernel final : public Simulator {
   bool is_damaged(HostId id) override { return on_disk(id, &Disk::is_damaged); }
   void repair_files(HostId id) override { on_disk(id, &Disk::repair); }
   void adopt_files(HostId id) override { files_->adopt_files(id); }
+  void empty_shared_memory(HostId id) override { files_->empty_shared_memory(id); }
   [[nodiscard]] std::string temporary_folder(HostId id) override { return has_named_hosts() ? files_->real_path(id, "/tmp") : ""; }
   [[nodiscard]] std::string file_written_outside(HostId id) override { return files_->file_written_outside(id); }
   void end_setup(HostId id) override { on_disk(id, &Disk::end_setup); }

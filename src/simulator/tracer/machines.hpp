@@ -89,6 +89,8 @@ class Machines {
   virtual void repair_files(HostId host) = 0;
   /// Call this after you have written to the host's directory yourself. Its files are then treated as new and synced.
   virtual void adopt_files(HostId host) = 0;
+  /// Deletes the files in the host's /dev/shm. Call this while no program runs on the host.
+  virtual void empty_shared_memory(HostId host) = 0;
   /// Returns the real path of the host's own /tmp, which faults do not affect. Empty if the host has none.
   [[nodiscard]] virtual std::string temporary_folder(HostId host) = 0;
   /// Returns the real path of a non-empty file that the host has written outside the run's directories, or "" if there is none.

@@ -212,6 +212,13 @@ Secrets::Secrets(std::string_view command) {
     }
   }
   values_ = std::move(found.values);
+  is_empty_ = values_.empty();
+  // A password such as "postgres" may also be the name of a program or a role. Hiding that name would garble reports, and reveal the
+  // password.
+  std::erase_if(values_, [this](const std::string& value) {
+    const bool is_word = value.find_first_not_of("abcdefghijklmnopqrstuvwxyz") == std::string::npos;
+    return is_word && command_.find('"' + value + '"') != std::string::npos;
+  });
   std::stable_sort(values_.begin(), values_.end(), [](const std::string& a, const std::string& b) { return a.size() > b.size(); });
 }
 

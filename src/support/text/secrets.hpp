@@ -18,7 +18,7 @@ class Secrets {
  public:
   explicit Secrets(std::string_view command);
 
-  [[nodiscard]] bool empty() const { return values_.empty(); }
+  [[nodiscard]] bool empty() const { return is_empty_; }
   /// The command with *** in place of each password.
   [[nodiscard]] const std::string& command() const { return command_; }
   /// Returns `text`, such as an error message of the command, with every occurrence of a password replaced by ***.
@@ -26,6 +26,7 @@ class Secrets {
 
  private:
   std::string command_;
+  bool is_empty_ = true;
   std::vector<std::string> values_;  ///< the longest first
 };
 

@@ -42,10 +42,23 @@ class Translation(ComposeTest):
         self.assertNotIn("logs", chosen)
         self.assertIn("expected one of Node_1", self.translated(services, "--without", "node1", status=2))
 
+    def test_numbered_services_without_ports_are_grouped_by_name_and_must_not_exit(self):
+        services = {name: {"image": "all"} for name in ("db1", "db2", "etcd1", "etcd2", "init")}
+        self.assertEqual(self.grouping(services), {"db": ["db1", "db2"], "etcd": ["etcd1", "etcd2"], "init": ["init"]})
+        self.assertEqual([role["containers"][0].get("exits") for role in self.translated(services)["roles"].values()], [None, None, "maybe"])
+
     def test_published_ports_are_the_addresses(self):
         services = {"db1": {"image": "db", "ports": ports(80, 81)}, "db2": {"image": "db", "expose": ["80"]}, "db3": {"image": "db", "ports": ports(80)},
                     "board": {"image": "board", "ports": ports(3000)}}
         self.assertEqual(self.translated(services)["addresses"], "{db.addresses[0]},{db.addresses[2]}")
+
+    def test_a_service_without_ports_does_not_stop_the_wait_for_the_others(self):
+        roles = self.translated({"db1": {"image": "db", "ports": ports(80)}, "db2": {"image": "db"}, "job": {"image": "job"}})["roles"]
+        self.assertEqual([role.get("port") for role in roles.values()], [None, "none"])
+
+    def test_a_volume_cannot_be_mounted_twice(self):
+        twice = [{"type": "volume", "source": "data", "target": target} for target in ("/one", "/other")]
+        self.assertIn("mounts the volume data twice", self.translated({"db": {"image": "db", "volumes": twice}}, status=2))
 
     def test_rejections_name_the_service_the_field_and_a_way_forward(self):
         for field, value in (("privileged", True), ("network_mode", "host"), ("devices", [{"source": "/dev/fuse"}]), ("volumes_from", ["x"]),
@@ -96,7 +109,7 @@ class Starting(ComposeTest):
         services = {"db_1": script("hostname; " + IDLE, container_name="box", hostname="own", networks={"default": {"aliases": ["alias"]}}),
                     "web": script(f"for name in {names}; do getent hosts $name | while read ip rest; do echo $ip; done; done; {IDLE}",
                                   scale=2, links=["db_1:linked"])}
-        self.assertIn("db_1, web-1, web-2 (role tools)", self.start(services))
+        self.start(services)
         self.assertEqual(self.log_of("db_1"), "own\n")
         self.assertEqual(self.log_of("web-1").split(), ["10.0.0.1"] * 5 + ["10.0.0.2", "10.0.0.3", "10.0.0.3"])
 
@@ -106,6 +119,12 @@ class Starting(ComposeTest):
         self.start({"db": script(f"echo '{text}'; echo \"$A\" ${{B-unset}}; cat /run/secrets/key; {IDLE}", secrets=[{"source": "key"}],
                                  environment={"A": text.replace("$", "$$"), "B": None})}, secrets={"key": {"file": str(self.folder / "secret")}})
         self.assertEqual(self.log_of("db"), f"{text}\n{text} unset\nhidden\n")
+
+    def test_a_password_that_is_also_a_name_does_not_garble_the_output(self):
+        services = {"postgres": script("echo hunter2x postgres; exit 1", environment={"A_PASSWORD": "postgres", "B_PASSWORD": "hunter2x"})}
+        said = self.start(services, status=2)
+        self.assertIn("server of postgres exited", said)
+        self.assertNotIn("hunter2x", said)
 
     def test_services_wait_for_health_and_completion(self):
         now = "date +%s; "

@@ -110,7 +110,7 @@ class Calls {
     std::string result;
     switch (below(3)) {
       case 0: result = outcome(fchmod(descriptor, mode())); break;
-      case 1: result = append_to(open(link.c_str(), O_WRONLY | O_APPEND)); break;
+      case 1: result = outcome(truncate(link.c_str(), 2)); break;
       default: result = outcome(linkat(AT_FDCWD, link.c_str(), other_at, other, AT_SYMLINK_FOLLOW));
     }
     close(descriptor);

@@ -3,6 +3,7 @@ import io
 import json
 import os
 import shutil
+import stat
 import subprocess
 import tarfile
 import unittest
@@ -74,6 +75,35 @@ class Paths(ImageTest):
         self.add_to_engine("job", [[*with_shell("cat"), file("app/pa/module", "installed\n")]])
         mounts = [{"source": "outside", "target": "/app"}, {"target": "/app/pa/"}, {"source": "missing", "target": "/var/run/new"}]
         self.assertEqual(self.run_script("cat /app/pa/module /app/pb; cd /run/new", mounts=mounts), "installed\nof the machine\n")
+
+    def test_a_reader_never_misses_a_write_and_nodes_share_no_lock(self):
+        self.add_to_engine("job", [[*with_shell("cat", "flock", "touch"), file("data/empty"), file("data/full", "old\n")]])
+        self.assertEqual(self.run_script("exec 3</data/empty; flock 3; echo new >>/data/empty; cat <&3"), "new\n")
+        self.assertEqual(self.run_script("cat /data/full; echo new >>/data/full; exec 3</data/full; flock 3"), "old\n")
+        for script, message in (("echo new >>/data/full", "writes /data/full while it is open"), ("echo new >>/proc/self/fd/3", "writes /data/full"),
+                                ("flock 3", "locks /data/full")):
+            self.assertIn(message, self.run_job({"command": ["sh", "-c", "exec 3</data/full; " + script]}, status=2))
+            self.run_script("touch /data/full; exec 3</data/full; " + script)
+
+    def test_shared_memory_is_another_device_and_sockets_in_mounts_are_hidden(self):
+        self.add_to_engine("job", [[*with_shell("cat", "mv", "ls"), directory("seed"), file("seed/one", "old\n")]])
+        os.mknod(self.outside / "stale.sock", stat.S_IFSOCK | 0o600)
+        script = "mv /seed /dev/shm/seed; echo new >>/dev/shm/seed/one; cat /dev/shm/seed/one; ls /data"
+        mounts = [{"source": "outside", "target": "/data"}, {"target": "/dev/shm"}]
+        self.assertEqual(self.run_script(script, mounts=mounts), "old\nnew\npa\npb\n")
+
+    def test_a_restart_empties_shared_memory_and_a_fault_reaches_the_folder(self):
+        self.add_to_engine("job", [with_shell("ls", "sleep")])
+        server = "ls /dev/shm; echo started; : >/dev/shm/kept; exec sleep 100000"
+        for image, faults in (({"image": "job"}, "crash"), ({}, "crash,disk,kills=0")):
+            (self.folder / "servers.json").write_text(json.dumps({"roles": {"db": {**image, "port": "none", "processes": [{"command": server}]}}}))
+            self.record(0, "--server-file", "servers.json", "--faults", faults + ",down_max=1", "--duration", "20s", "--think", "20s")
+            self.assertRegex(self.log_of("db-0"), r"\A(started\n){2,}\Z")
+        server = ": >{folder}/state; while test -e {folder}/state; do sleep 1; done; echo wiped; exec sleep 100000"
+        role = {"image": "job", "port": "none", "processes": [{"command": server}]}
+        (self.folder / "servers.json").write_text(json.dumps({"faults": {"wipe": "rm -f {folder}/state"}, "roles": {"db": role}}))
+        self.record(0, "--server-file", "servers.json", "--faults", "wipe,command_every=1s,down_max=1", "--duration", "20s", "--think", "20s")
+        self.assertEqual(self.log_of("db-0"), "wiped\n")
 
 
 class Programs(ImageTest):

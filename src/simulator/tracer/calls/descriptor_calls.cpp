@@ -84,6 +84,7 @@ Outcome wait_for_file_lock(Call& call, long attempt) {
 }
 
 Outcome lock_whole_file(Call& call) {
+  if ((call.integer(1) & LOCK_EX) != 0) call.kernel().files().before_exclusive_lock(call, call.integer(0));
   if ((call.integer(1) & (LOCK_NB | LOCK_UN)) != 0) return pass();
   return wait_for_file_lock(call, call.execute(SYS_flock, {call.argument(0), call.argument(1) | LOCK_NB}));
 }

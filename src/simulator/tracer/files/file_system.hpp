@@ -155,6 +155,10 @@ struct Place {
 [[nodiscard]] Root::Resolved resolve_in_image(FileSystem& files, const Call& call, int folder, const std::string& path, Links links,
                                               Use use);
 [[nodiscard]] Place place_in_image(FileSystem& files, const Call& call, int folder, const std::string& path, Links links, Use use);
+/// A descriptor that was opened only for reading refers to the image's own file. These functions throw Error where that would change the
+/// run. They accept any host. Call the first with the real path of a file that a program opens for writing.
+void require_no_reader_of_original(FileSystem& files, const Call& call, const std::string& real);
+void require_own_file_to_lock(FileSystem& files, const Call& call, int descriptor);
 
 // core_texts.cpp
 /// Returns the list of CPU cores as a range, such as "0-2".

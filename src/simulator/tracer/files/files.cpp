@@ -100,6 +100,8 @@ class SimulatedFiles final : public Files {
 
   void created(const Call& call, const FileStatus& status) override { files_.created(status, wall_time(call)); }
 
+  void before_exclusive_lock(const Call& call, int descriptor) override { require_own_file_to_lock(files_, call, descriptor); }
+
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_.paths.with_real_paths(text); }
 
   [[nodiscard]] std::vector<std::string> changed_inputs() const override { return files_.inputs.changed(); }
@@ -115,6 +117,13 @@ class SimulatedFiles final : public Files {
     files_.disk_of(host).renew();
     if (Root* const root = files_.root_of(host)) root->lay_out();
     for (const FoundFile& file : files_below(files_.folder_of(host))) files_.created(file.status, kNever);
+  }
+
+  void empty_shared_memory(HostId host) override {
+    namespace fs = std::filesystem;
+    std::error_code never_used;
+    const std::vector<fs::path> entries(fs::directory_iterator(files_.paths.shared_memory() + "/" + std::to_string(host), never_used), {});
+    for (const fs::path& entry : entries) fs::remove_all(entry, never_used);
   }
 
  private:
@@ -143,13 +152,16 @@ FileSystem::FileSystem(Agenda& agenda, Options given)
 void FileSystem::add_root(HostId host, const Container& container) {
   std::map<std::string, std::string> windows{{std::string(kSharedMemoryFolder), in_shared_memory(host, kSharedMemoryFolder)}};
   for (const std::string& folder : container.shared) windows[folder] = paths.real(folder);
-  const auto note_creation = [this](const FileStatus& file, const FoundFile* original) {
+  const auto note_creation = [this, host](const FileStatus& file, const FoundFile* original) {
     created(file, kNever);
-    if (original != nullptr) inodes.copied(original->status, original->path, key_of(file));
+    if (original == nullptr) return;
+    inodes.copied(original->status, original->path, key_of(file));
+    if (S_ISREG(file.st_mode)) reads(host, original->path);
   };
   // A mounted directory of the user's hides the same files as it does for programs without an image.
   const auto is_hidden = [this, &container](const std::filesystem::path& file) {
     if (is_within(file.native(), container.image)) return false;
+    if (std::error_code unknown; is_other(symlink_status(file, unknown))) return true;  // such as a socket that an earlier start has left
     if (file.filename() == "__pycache__") return !is_python_library(file.native());
     return options.unlisted && file.parent_path() == paths.working() && options.unlisted(file.filename().native());
   };

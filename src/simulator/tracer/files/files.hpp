@@ -36,6 +36,8 @@ class Files {
   [[nodiscard]] virtual std::string with_seen_paths(std::string_view list) const = 0;
   /// Call this with the real status of a file that another part of the simulator has created for a program.
   virtual void created(const Call& call, const struct stat& status) = 0;
+  /// Call this before a program takes an exclusive lock with flock(2). Throws Error if other hosts would see the lock.
+  virtual void before_exclusive_lock(const Call& call, int descriptor) = 0;
   [[nodiscard]] virtual Disk& disk_of(HostId host) = 0;
   /// The real path of Options::data_folder.
   [[nodiscard]] virtual const std::string& data_folder() const = 0;
@@ -51,6 +53,7 @@ class Files {
   // These implement the functions of Simulator with the same names.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
   virtual void adopt_files(HostId host) = 0;
+  virtual void empty_shared_memory(HostId host) = 0;
 };
 
 }  // namespace clio::tracer

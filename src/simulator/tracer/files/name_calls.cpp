@@ -75,6 +75,10 @@ Outcome give_second_name(FileSystem& files, Call& call, PathArgument old_name, P
   const Place to = find_place(files, call, new_name, Links::keep, Use::names);
   if (from.kind == Place::Kind::hidden) return fail(ENOENT);
   if ((from.kind != Place::Kind::real && from.kind != Place::Kind::process) || to.kind != Place::Kind::real) return fail(EACCES);
+  const Root* const root = files.root_of(call.host().id);
+  if (root != nullptr && from.kind == Place::Kind::real && !is_within(from.outside, "/proc") &&
+      !root->are_on_one_device(from.outside, to.outside))
+    return fail(EXDEV);
   std::array<std::uint64_t, 6> arguments = arguments_for(call, old_name, from);
   if (to.rewritten) arguments[static_cast<std::size_t>(new_name.path)] = call.scratch(to.path);
   if ((flags & AT_EMPTY_PATH) != 0 && is_within(from.path, "/proc")) arguments[4] = AT_SYMLINK_FOLLOW;

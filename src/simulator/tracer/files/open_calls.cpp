@@ -134,7 +134,11 @@ Outcome open_path(FileSystem& files, Call& call, const OpenRequest& request) {
   if (request.has(O_PATH)) return forward_to(call, request.argument, place);
   if (S_ISFIFO(mode)) return call.refuse(ENXIO, "opens a named pipe (FIFO), which the simulator does not support");
   if (S_ISCHR(mode) || S_ISBLK(mode)) return open_device(call, request, place);
-  if (!request.writes()) files.reads(call.host().id, place.outside);
+  if (request.writes()) {
+    require_no_reader_of_original(files, call, place.outside);
+  } else {
+    files.reads(call.host().id, place.outside);
+  }
   return open_real(files, call, request, place);
 }
 

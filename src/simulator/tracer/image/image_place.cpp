@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "src/simulator/tracer/files/file_system.hpp"
+#include "src/simulator/tracer/kernel.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -41,7 +42,39 @@ Place provided_place(FileSystem& files, const Call& call, const Root& root, cons
   return std::move(*place);
 }
 
+bool is_open_on_host(const Call& call, const std::string& real) {
+  for (const Process* process : call.kernel().processes().of(call.host())) {
+    if (process->status) continue;
+    std::error_code ended;
+    for (const auto& descriptor : std::filesystem::directory_iterator("/proc/" + std::to_string(process->real_id) + "/fd", ended)) {
+      if (link_target(descriptor.path()) == real) return true;
+    }
+  }
+  return false;
+}
+
+constexpr const char* kHowToGetACopy = "; start with an empty file, or let the entrypoint run touch on the file";
+
 }  // namespace
+
+void require_no_reader_of_original(FileSystem& files, const Call& call, const std::string& real) {
+  Root* const root = files.root_of(call.host().id);
+  const std::string original = root == nullptr ? "" : root->take_original_of(real);
+  if (original.empty() || !is_open_on_host(call, original)) return;
+  throw Error("a program writes " + files.seen_path(call.host().id, real) +
+              " while it is open for reading. The file comes from the image or a mount, so the reader would miss the change" +
+              kHowToGetACopy);
+}
+
+void require_own_file_to_lock(FileSystem& files, const Call& call, int descriptor) {
+  const Root* const root = files.root_of(call.host().id);
+  if (root == nullptr) return;
+  const std::string real = link_target(call.path_of(descriptor));
+  const std::optional<std::string> seen = root->seen(real);
+  if (!seen || root->is_writable(real)) return;
+  throw Error("a program locks " + *seen + ". The file comes from the image or a mount, so all nodes would share the lock" +
+              kHowToGetACopy);
+}
 
 Root::Resolved resolve_in_image(FileSystem& files, const Call& call, int folder, const std::string& path, Links links, Use use) {
   Root& root = *files.root_of(call.host().id);

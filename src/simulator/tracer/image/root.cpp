@@ -85,6 +85,7 @@ Root::Step Root::step_into(const Step& folder, const std::string& name) const {
     status = status_of_entry(lower);
   }
   step.mode = status.st_mode;
+  step.size = status.st_size;
   return step;
 }
 
@@ -128,7 +129,9 @@ Root::Resolved Root::resolve(const std::string& path, Links links, Use use, cons
 
   // A directory above the file may have been renamed.
   if (last.kind == Step::Kind::lower && seen(last.real) != last.seen) origins_[last.real] = last.seen;
-  const bool needs_layer = use == Use::opens ? S_ISDIR(last.mode) : use != Use::reads;
+  // An empty file is usually a lock, or a log that another descriptor will write.
+  const bool is_empty_file = S_ISREG(last.mode) && last.size == 0;
+  const bool needs_layer = use == Use::opens ? S_ISDIR(last.mode) || is_empty_file : use != Use::reads;
   if (needs_layer) {
     for (std::size_t i = 1; i < steps.size(); ++i) {
       const bool is_window = windows_.contains(steps[i].seen);
@@ -168,6 +171,16 @@ bool Root::is_writable(std::string_view real) const {
   return std::ranges::any_of(writable_folders(), [&](const std::string& folder) { return is_within(real, folder); });
 }
 
+bool Root::are_on_one_device(std::string_view one, std::string_view other) const {
+  return std::ranges::all_of(writable_folders(),
+                             [&](const std::string& folder) { return is_within(one, folder) == is_within(other, folder); });
+}
+
+std::string Root::take_original_of(const std::string& real) {
+  const auto original = originals_.extract(real);
+  return original ? original.mapped() : "";
+}
+
 // Filling the layer.
 
 void Root::add_link(const std::string& entry, const std::string& target) const {
@@ -204,6 +217,7 @@ void Root::copy_up(Step& step) {
     std::error_code error;
     if (!std::filesystem::copy_file(original.path, entry, error)) throw Error("cannot copy " + original.path + ": " + error.message());
     require_of_layer(::chmod(entry.c_str(), usable_mode(step.mode)) == 0, entry);
+    if (step.size > 0) originals_[entry] = original.path;
   }
   hooks_.created(status_of_entry(entry), &original);
   step.kind = Step::Kind::writable;
@@ -233,7 +247,9 @@ std::string Root::lower_file_for(const Mount& mount) try {
 void Root::mount(const std::string& lower, const std::string& target) try {
   (void)make_folders(std::filesystem::path(target).parent_path());
   const Resolved place = resolve(target, Links::follow, Use::writes);
-  if (place.real.empty() || place.real == layer_ || !is_within(place.real, layer_)) throw Failure{EBUSY};
+  if (windows_.contains(place.seen)) return;  // each host already has its own
+  if (place.real.empty()) throw Error("cannot mount " + target + ", because the simulator provides that file; remove the mount");
+  if (place.real == layer_ || !is_within(place.real, layer_)) throw Failure{EBUSY};
   std::filesystem::remove_all(place.real);
   if (lower.empty()) return add_folder(place.real, 0755);
   add_link(place.real, std::string(kMarkerPrefix) + lower);
@@ -244,6 +260,7 @@ void Root::mount(const std::string& lower, const std::string& target) try {
 
 void Root::lay_out() try {
   require_of_layer(::chmod(layer_.c_str(), 0755) == 0, layer_);
+  originals_.clear();
   add_markers(layer_, container_.image);
   std::multimap<std::string, std::string> lower_by_target;  // a directory sorts before the mounts inside it
   for (const Mount& one : container_.mounts) lower_by_target.emplace(one.target, lower_file_for(one));

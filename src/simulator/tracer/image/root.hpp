@@ -51,6 +51,10 @@ class Root {
   [[nodiscard]] std::optional<std::string> seen(std::string_view real) const;
   /// Makes seen() report `seen` for a copy of that file.
   void add_copy(const std::string& real, const std::string& seen) { origins_[real] = seen; }
+  /// If the real path is a copy of a lower file with content, returns the real path of that file, but only once. Otherwise returns "".
+  [[nodiscard]] std::string take_original_of(const std::string& real);
+  /// True if both real paths are in the layer, or both are in the same window.
+  [[nodiscard]] bool are_on_one_device(std::string_view one, std::string_view other) const;
   /// True if the real path is in the layer or in a window.
   [[nodiscard]] bool is_writable(std::string_view real) const;
   [[nodiscard]] std::vector<std::string> writable_folders() const;
@@ -66,6 +70,7 @@ class Root {
     Kind kind = Kind::writable;
     std::string seen, real;
     mode_t mode = S_IFDIR;
+    off_t size = 0;
   };
 
   [[nodiscard]] std::vector<Step> walk(const std::string& path, Links links, const ProcessLinks& process_links) const;
@@ -81,6 +86,7 @@ class Root {
   const std::string layer_;
   const std::map<std::string, std::string> windows_;
   const Hooks hooks_;
+  std::map<std::string, std::string> originals_;             ///< for take_original_of()
   std::map<std::string, std::string, std::less<>> origins_;  ///< maps real files and directories to their seen paths; "" is the root
 };
 
