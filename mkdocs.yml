@@ -16,64 +16,71 @@ theme:
 markdown_extensions:
   - toc: {permalink: true}
 nav:
-  - Overview: README.md
-  - All pages: docs/README.md
-  - docs/install.md
-  - docs/troubleshooting.md
-  - Playground: playground.html
-  - Tutorials:
-      - docs/try.md
-      - docs/compose.md
-      - docs/own-server.md
-      - docs/application.md
-      - docs/red-gate.md
-      - docs/objects.md
-      - docs/lecture.md
-  - How-to guides for histories:
+  - Guide:
+      - Overview: README.md
+      - docs/install.md
       - docs/usage.md
-      - adapters/table/README.md
-      - docs/library.md
-      - docs/version-order.md
-      - docs/watch.md
-      - docs/certificates.md
-      - docs/elle-cli.md
-      - docs/playground.md
-  - How-to guides for servers:
-      - docs/gate.md
-      - docs/story.md
-      - docs/debug.md
-      - docs/known.md
-      - docs/races.md
-      - docs/assertions.md
-      - docs/changes.md
-      - docs/recipes.md
-      - docs/deployments.md
-      - docs/jepsen.md
-      - docs/maelstrom.md
-  - Explanation:
-      - docs/simulator.md
-      - docs/swarm.md
-      - docs/disks.md
-      - docs/tested.md
-      - docs/findings.md
-      - docs/differences.md
-  - Reference:
-      - docs/options.md
-      - docs/exit-status.md
       - docs/models.md
-      - docs/semantics.md
-      - GLOSSARY.md
-      - docs/lint.md
-      - docs/runs.md
-      - docs/formats/gate.md
-      - docs/formats/server-file.md
-      - docs/clients.md
+      - docs/try.md
+      - docs/gate.md
+      - docs/red-gate.md
+      - docs/simulator.md
+  - Lecture:
+      - docs/lecture.md
       - docs/store.md
-      - histories/README.md
+      - docs/playground.md
+      - Open the playground: playground.html
+  - Reference:
+      - All pages: docs/README.md
+      - General:
+          - docs/options.md
+          - docs/exit-status.md
+          - docs/troubleshooting.md
+          - GLOSSARY.md
+          - docs/speed.md
+          - CHANGELOG.md
+          - docs/compatibility.md
+      - Checking histories:
+          - adapters/table/README.md
+          - docs/library.md
+          - docs/objects.md
+          - docs/version-order.md
+          - docs/watch.md
+          - docs/certificates.md
+          - docs/lint.md
+          - docs/semantics.md
+          - histories/README.md
+      - Running servers:
+          - docs/compose.md
+          - docs/own-server.md
+          - docs/clients.md
+          - docs/application.md
+          - docs/recipes.md
+          - docs/findings.md
+          - docs/deployments.md
+      - Faults and checks:
+          - docs/runs.md
+          - docs/swarm.md
+          - docs/disks.md
+          - docs/races.md
+          - docs/changes.md
+          - docs/assertions.md
+          - docs/tested.md
+      - Failures:
+          - docs/story.md
+          - docs/debug.md
+          - docs/known.md
+      - Other tools:
+          - docs/jepsen.md
+          - docs/maelstrom.md
+          - docs/elle-cli.md
+          - docs/differences.md
       - File formats:
           - adapters/formats/README.md
           - adapters/formats/native/README.md
           - adapters/formats/lecture/README.md
+          - docs/formats/gate.md
+          - docs/formats/server-file.md
           - docs/formats/scenario.md
           - docs/formats/maelstrom-scenario.md
           - docs/formats/trace.md
@@ -81,9 +88,6 @@ nav:
           - docs/output-files.md
           - docs/formats/model-pipe.md
           - docs/formats/store-wire.md
-      - docs/speed.md
-      - CHANGELOG.md
-      - docs/compatibility.md
-  - For contributors:
-      - CONTRIBUTING.md
-      - ARCHITECTURE.md
+      - For contributors:
+          - CONTRIBUTING.md
+          - ARCHITECTURE.md

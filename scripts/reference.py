@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Writes the manual's reference tables: the options and faults from the program, and the configuration fields from their schemas.
-It also writes the index of pages, from mkdocs.yml and their headings.
+It also writes the index of pages from mkdocs.yml, and the schemas' lists of models from the program.
 
 Each table goes between the lines <!-- NAME --> and <!-- end --> of its page. With --check, the script writes nothing, and fails if a page is out of date.
 """
@@ -17,6 +17,9 @@ from typing import Any, Dict, Iterator, List
 DOCS = Path(__file__).resolve().parents[1] / "docs"
 Schema = Dict[str, Any]
 KINDS_OF_SUBJECT = ("server", "system", "deployment", "client", "command", "protocol", "maelstrom")
+INTRODUCTIONS = {"Guide": "Most users need only these pages.",
+                 "Lecture": "These pages are for studying replication.",
+                 "Reference": "Read these pages when the guide or a message refers you to them."}
 
 
 def schema(name: str) -> Schema:
@@ -58,30 +61,46 @@ def table_of_subjects(definitions: Schema) -> str:
     return table(["field", "meaning", "accepted by"], rows)
 
 
-def row_of_page(title: str, path: str) -> List[str]:
-    """Links to a page and to its sections. `path` starts at the repository's root. Without a title, the page's own is used."""
-    text = (DOCS.parent / path).read_text("utf-8")
-    link = posixpath.relpath(path, "docs")
-    sections = []
-    for heading in re.findall(r"^## (.*)", text, re.MULTILINE):
-        anchor = re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
-        sections.append(f"[{heading}]({link}#{anchor})")
-    title = title or re.findall(r"^# (.*)", text, re.MULTILINE)[0]
-    return [f"**[{title}]({link})**", " · ".join(sections)]
+def links_to_pages(entries: str) -> List[str]:
+    """A link for each page in these lines of the navigation. A page that has no title there is listed under its own."""
+    links = []
+    for title, path in re.findall(r"- (?:(.*): )?(\S+\.md)$", entries, re.MULTILINE):
+        if path == "docs/README.md":
+            continue
+        own_title = re.findall(r"^# (.*)", (DOCS.parent / path).read_text("utf-8"), re.MULTILINE)[0]
+        links.append(f"[{title or own_title}]({posixpath.relpath(path, 'docs')})")
+    return links
+
+
+def sections_of(entries: str, indent: int) -> Dict[str, str]:
+    """The lines below each heading of the navigation that has this indent."""
+    parts = re.split(rf"^ {{{indent}}}- (.*):$", entries, flags=re.MULTILINE)
+    return dict(zip(parts[1::2], parts[2::2]))
 
 
 def index_of_pages() -> str:
-    """A table for each part of the site's navigation. Exits if that lacks a page of docs."""
+    """The site's navigation as one page. Exits if the navigation lacks a page of docs."""
     navigation = (DOCS.parent / "mkdocs.yml").read_text("utf-8").partition("\nnav:\n")[2]
     for page in DOCS.rglob("*.md"):
         if f" {page.relative_to(DOCS.parent).as_posix()}\n" not in navigation:
             sys.exit(f"{page} is missing in mkdocs.yml")
     text = "<!-- Written by scripts/reference.py. -->\n# The manual\n"
-    parts = ["Start here", *re.split(r"^  - (.*):$", navigation, flags=re.MULTILINE)]
-    for heading, entries in zip(parts[::2], parts[1::2]):
-        pages = re.findall(r"- (?:(.*): )?(\S+\.md)$", entries, re.MULTILINE)
-        rows = [row_of_page(title, path) for title, path in pages if path != "docs/README.md"]
-        text += f"\n## {heading}\n\n{table(['page', 'sections'], rows)}"
+    for heading, entries in sections_of(navigation, 2).items():
+        text += f"\n## {heading}\n\n{INTRODUCTIONS[heading]}\n\n"
+        topics = sections_of(entries, 6)
+        if topics:
+            text += table(["topic", "pages"], [[topic, " · ".join(links_to_pages(pages))] for topic, pages in topics.items()])
+        else:
+            text += "".join(f"{number}. {link}\n" for number, link in enumerate(links_to_pages(entries), 1))
+    return text
+
+
+def with_models(path: Path, ids: List[str]) -> str:
+    """A schema with these ids as its list of models. The rest of its text keeps its layout."""
+    listed = ",\n".join(f'        "{one}"' for one in ids)
+    text, count = re.subn(r'(?<=\n    "model": \{\n      "enum": \[\n)[^\]]*(?=\n      \])', listed, path.read_text("utf-8"))
+    if count != 1:
+        sys.exit(f"{path}: expected one list of models in $defs")
     return text
 
 
@@ -104,8 +123,8 @@ def main() -> None:
     gate, servers = schema("gate"), schema("server-file")
     role = servers["properties"]["roles"]["additionalProperties"]
 
-    def printed(flag: str) -> str:
-        return subprocess.run([options.clio, "man", flag], stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
+    def printed(*arguments: str) -> str:
+        return subprocess.run([options.clio, *arguments], stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
 
     def update(page: Path, text: str) -> None:
         if not options.check:
@@ -114,7 +133,7 @@ def main() -> None:
             sys.exit(f"{page} is out of date; run scripts/reference.py")
 
     tables = {
-        DOCS / "runs.md": {"faults": printed("--faults")},
+        DOCS / "runs.md": {"faults": printed("man", "--faults")},
         DOCS / "formats" / "gate.md": {"gate": table_of_members(gate), "subject": table_of_subjects(gate["$defs"]),
                                        "api": table_of_members(gate["$defs"]["api"])},
         DOCS / "formats" / "server-file.md": {"servers": table_of_members(servers),
@@ -123,10 +142,14 @@ def main() -> None:
                                               "container": table_of_members(role["properties"]["containers"]["items"])},
     }
     pages = {page: with_tables(page, its) for page, its in tables.items()}
-    pages[DOCS / "options.md"] = printed("--markdown")
+    pages[DOCS / "options.md"] = printed("man", "--markdown")
+    ids = [model["id"] for model in json.loads(printed("models", "--json"))["models"]]
+    for name in ("check", "gate", "gate-result"):
+        path = DOCS / "schema" / f"{name}.schema.json"
+        pages[path] = with_models(path, ids)
     for page, text in pages.items():
         update(page, text)
-    update(DOCS / "README.md", index_of_pages())  # last, because it reads the other pages
+    update(DOCS / "README.md", index_of_pages())
 
 
 if __name__ == "__main__":

@@ -146,5 +146,18 @@ TEST(GateRun, NamesTheStrongestModelThatHolds) {
   EXPECT_EQ(run.strongest->id, "sequential");
 }
 
+TEST(Weakness, RanksEachModelThatClassifiesRunsAfterTheModelsThatImplyIt) {
+  for (const auto table : {operation_models(), transaction_models()}) {
+    for (const Model* model : table) {
+      EXPECT_LT(weakness(model->id), weakness("no such model")) << "add this model to weakness(): " << model->id;
+      for (const Model* other : table) {
+        if (implies(*other, *model)) {
+          EXPECT_LE(weakness(other->id), weakness(model->id)) << other->id << " implies " << model->id;
+        }
+      }
+    }
+  }
+}
+
 }  // namespace
 }  // namespace clio::gate
