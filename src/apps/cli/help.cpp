@@ -52,7 +52,7 @@ std::string laid_out(const std::vector<HelpGroup>& groups) {
     text += group.heading + ":\n";
     for (const auto& [name, description] : group.rows) {
       std::string lines = wrapped_description(description, indent);
-      if (name.size() > widest) {
+      if (name.size() > widest || lines.empty()) {
         text += "  " + name + "\n";
       } else {
         lines.replace(2, name.size(), name);

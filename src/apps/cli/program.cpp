@@ -64,6 +64,7 @@ std::string shell_words(std::span<const std::string> arguments) {
 std::vector<std::string> with_help_as_option(std::span<const std::string> arguments) {
   std::vector<std::string> words(arguments.begin(), arguments.end());
   if (words.empty() || words.front() != "help") return words;
+  words.erase(std::ranges::find_if(words, [](const std::string& word) { return word.starts_with('-'); }), words.end());
   std::erase(words, "help");
   words.emplace_back("--help");
   return words;

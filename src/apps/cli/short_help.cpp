@@ -13,7 +13,7 @@ std::span<const std::string_view> common_commands() {
 
 std::span<const std::string_view> usual_options(std::string_view command) {
   static const std::map<std::string_view, std::vector<std::string_view>> kOptions{
-      {"check", {"--model", "--json", "--proof", "--report", "--timeout", "--format", "--initial", "--object", "--join"}},
+      {"check", {"--model", "--json", "--proof", "--report", "--timeout", "--format", "--initial", "--object", "--columns"}},
       {"watch", {"--model", "--object", "--keep-going", "--idle", "--checkpoint", "--json", "--memory"}},
       {"lint", {"--format", "--initial", "--object", "--columns"}},
       {"stats", {"--json", "--report", "--trace", "--format", "--settled-after"}},

@@ -75,6 +75,8 @@ TEST(Help, FitsOnOneScreenWithTheShortOption) {
 
 TEST(Help, IsAlsoACommand) {
   for (const std::string& command : commands_with_help()) EXPECT_EQ(said_with_option("help", command).text, help_of(command));
+  EXPECT_EQ(said_with_option("help gate", "--out").text, help_of("gate"));
+  EXPECT_EQ(said_with_option("help", "client").status, 0);
   EXPECT_EQ(said_with_option("help", "chek").status, 2);
 }
 
