@@ -128,6 +128,7 @@ struct ClientRunResult {
   bool has_unreadable_keys = false;  ///< `unavailable` names them in its first line, and their errors in the others
   bool lacks_node = false;           ///< `unavailable` is about a time in which each running node was needed
   std::string unavailable;           ///< why the servers did not all take part again after the faults; empty: they did
+  std::string unavailable_step;      ///< see run::Finding::step
   std::string unavailable_code;      ///< the step that has failed, unless a flag above names it
   std::vector<Warning> remarks;  ///< of the runtime, and about faults that tested nothing
   std::vector<run::Invoked> invoked;  ///< if the hooks ask for them

@@ -77,6 +77,7 @@ std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_s
     lack.code = "keys stay unreadable", lack.output = shown(made.unavailable.substr(end + 1)) + "\n";
   } else {
     lack.code = made.unavailable_code;
+    lack.step = made.unavailable_step;
     lack.fatal_line = shown(made.unavailable.substr(0, end));
     if (end != std::string::npos) lack.output = shown(made.unavailable.substr(end + 1)) + "\n";
   }

@@ -74,6 +74,9 @@ struct Finding {
   std::vector<Frame> frames = {};
   /// If a server exited: `fatal_line` as Clio 0.6 computed it, so that `known` entries written for that version still match.
   std::string released_line = {};
+  /// For a hang whose `code` covers several causes: the id of the step that did not complete, such as "not-listening". `known` entries
+  /// match it, so never change an id.
+  std::string step = {};
   bool follows_another = false;  ///< true if the run had an earlier finding; a rerun must then continue past its first failure
   bool is_assertion = false;     ///< for Grade::invalid: true if an assertion failed in a node
   /// A Maelstrom node's crash is reported twice: as a crash, and as Grade::invalid. The second finding stores the first one's `code` here.

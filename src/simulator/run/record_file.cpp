@@ -61,7 +61,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Contacts, asked, heard, last_heard)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ending, kind, number, why)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Frame, function, place)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, grade, code, what, output, ending, model, remark, calls, at, keeps, line, ends_run, repeats,
-                                   fatal_line, frames, released_line, follows_another, is_assertion, echo_of)
+                                   fatal_line, frames, released_line, step, follows_another, is_assertion, echo_of)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, invoked, schedule, choices, healed_at, findings, remarks, coverage, rounds, observed,
                                    log_patterns, held, contacts)
 

@@ -19,6 +19,7 @@ InputsFile::InputsFile() {
     json.at("variables").get_to(inputs_.variables);
     inputs_.processor = json.value("processor", "x86_64");
     inputs_.images = json.value("images", inputs_.images);
+    inputs_.containers = json.value("containers", inputs_.containers);
   } catch (const std::exception&) {
     throw tracer::Error("CLIO_INPUTS is set to " + path_ + ", which is not a valid list of a run's inputs; remove that file");
   }
@@ -33,6 +34,7 @@ InputsFile::~InputsFile() try {
                       {"variables", inputs_.variables},
                       {"processor", inputs_.processor}};
   if (!inputs_.images.empty()) json["images"] = inputs_.images;
+  if (!inputs_.containers.empty()) json["containers"] = inputs_.containers;
   const std::string text = json.dump();
   std::ofstream(path_) << text << '\n';
 } catch (const std::exception&) {

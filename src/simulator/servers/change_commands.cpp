@@ -111,6 +111,7 @@ void ChangeCommands::insist(run::Node node, bool adds) {
       insisting_.erase(node);
       return insist(node, true);
     }
+    failed_step_ = adds ? "add-fails" : "remove-fails";
     failure_ = label_of(fault, launch_.roles) + " did not succeed for " + milliseconds_text(config_.liveness) +
                " after the faults had healed: on the last attempt, the command " + tries.last_end + "; see fault-" + name_of(fault) +
                ".log";

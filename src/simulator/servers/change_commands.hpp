@@ -37,6 +37,8 @@ class ChangeCommands {
   [[nodiscard]] bool make_whole();
   /// Returns why make_whole() gave up, or an empty string.
   [[nodiscard]] const std::string& failure() const { return failure_; }
+  /// Returns the id of that failure (run::Finding::step), such as "add-fails".
+  [[nodiscard]] const std::string& failed_step() const { return failed_step_; }
   /// Returns an error message if the shell cannot run one of the commands, or else an empty string.
   [[nodiscard]] const std::string& mistake() const { return mistake_; }
   void add_to(run::Coverage& coverage) const;
@@ -74,7 +76,7 @@ class ChangeCommands {
   std::optional<run::Time> calm_from_;
   std::map<run::Node, Insisting> insisting_;
   std::set<std::string> refused_;  ///< the names of the commands that have reported a rejected change
-  std::string failure_, mistake_;
+  std::string failure_, failed_step_, mistake_;
   run::FaultEffects effects_;
   run::Coverage::Share of_members_;
 };

@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "adapters/text/shell_word.hpp"
+#include "src/simulator/run/random.hpp"
 #include "src/simulator/servers/run_folder.hpp"
 #include "src/simulator/servers/server_file.hpp"
 #include "src/simulator/tracer/simulator.hpp"
@@ -11,6 +12,16 @@
 
 namespace clio {
 namespace {
+
+/// Variables that a Compose file reads can change these settings without any change to a file.
+std::string settings_hash_of(const NodeContainer& container) {
+  std::string text;
+  for (const auto& words : {container.entrypoint, container.command}) {
+    for (const std::string& word : words.value_or(NodeContainer::Words())) text += word + '\n';
+  }
+  for (const auto& [name, value] : container.environment) text += name + '=' + value + '\n';
+  return std::to_string(run::hash_of(text));
+}
 
 std::string missing_image_text(const std::string& name, const ServersToRun& servers) {
   std::string commands = "docker pull " + shell_quoted(name);
@@ -67,6 +78,8 @@ std::map<tracer::HostId, tracer::Container> containers_for_simulator(const Launc
                                 .mounts = container.mounts,
                                 .folders = {data + node_name(run::node_at(node), launch.roles)},
                                 .shared = {data + RunFolder::kAssertions},
+                                .node_name = node_name(run::node_at(node), launch.roles),
+                                .settings_hash = settings_hash_of(container),
                                 .hostname = container.hostname,
                                 .aliases = container.aliases,
                                 .uses_landlock = std::getenv("CLIO_NO_LANDLOCK") == nullptr};

@@ -116,6 +116,11 @@ std::string Readiness::missing() const {
   return node && !launch_.roles.empty() ? failure + "\n" + silence : failure;
 }
 
+const char* Readiness::failed_step() const {
+  if (command_.empty()) return "not-listening";
+  return ending_ ? "ready-fails" : "ready-hangs";
+}
+
 std::string Readiness::advice() const {
   const std::string slow = "If the servers need more time, raise --liveness.";
   if (!command_.empty() || !launch_.roles.empty()) return "\n" + slow;

@@ -32,6 +32,8 @@ class Readiness {
   [[nodiscard]] bool ready() const { return ready_; }
   /// Returns why the last readiness check failed, followed by the command's last output lines.
   [[nodiscard]] std::string missing() const;
+  /// Returns the id of that reason (run::Finding::step).
+  [[nodiscard]] const char* failed_step() const;
   /// Describes how the command last exited, or says that its first run has not finished.
   [[nodiscard]] std::string ending() const { return ending_ ? ending_->text() : "has not ended"; }
   [[nodiscard]] bool cannot_run() const { return ending_ && (ending_->has_status(126) || ending_->has_status(127)); }

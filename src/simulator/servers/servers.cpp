@@ -173,6 +173,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (!std::exchange(awaits_recovery_, true)) {
       if (lasting_cut_) end_lasting_cut();
       unavailable_ = change_commands_.failure();
+      failed_step_ = change_commands_.failed_step();
       if (unavailable_.empty()) readiness_.await([this] { return all_run(nodes_); });
     }
     if (!change_commands_.failure().empty()) return true;
@@ -181,6 +182,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (std::exchange(told_recovery_, true)) return true;
     if (!readiness_.ready()) {
       unavailable_ = why_not_ready(readiness_);
+      failed_step_ = missing_process(nodes_) ? "not-running" : readiness_.failed_step();
       remark_on_refusals(nodes_);
     }
     if (readiness_.ready() && !met_.empty()) recovery_ = "all servers are ready again" + events_.at_time();
@@ -228,6 +230,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (result.has_unreadable_keys) result.unavailable += last_errors(nodes_, kReasonMax);
     if (!unavailable_.empty()) {
       result.unavailable = unavailable_;
+      result.unavailable_step = failed_step_;
       result.unavailable_code = change_commands_.failure().empty() ? "the servers do not get ready" : "a change does not succeed";
       result.majority_stalled = false;
     }
@@ -235,8 +238,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (config_.schedule && left_out_ > 0)
       result.remarks.push_back(
           {"no-fault-met", std::to_string(left_out_) + " of the scenario's faults could not begin; the run lists them as skipped"});
-    if (!processes_.exits().keeps_ending().empty() && result.unavailable.empty())
+    if (!processes_.exits().keeps_ending().empty() && result.unavailable.empty()) {
       result.unavailable = "the " + processes_.exits().keeps_ending() + " is exiting repeatedly";
+      result.unavailable_step = "not-running";
+    }
     if (!result.unavailable.empty()) remark_on_refusals(nodes_);
     result.remarks.insert(result.remarks.end(), remarks_.begin(), remarks_.end());
     if (const auto outside = runtime_.machines() != nullptr ? data_outside(nodes_, *runtime_.machines()) : std::nullopt)
@@ -579,7 +584,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   std::uint64_t stalled_syncs_ = 0, left_out_ = 0;
   run::NodeSet kept_paused_;
   std::vector<Warning> remarks_;
-  std::string unavailable_, recovery_;
+  std::string unavailable_, failed_step_, recovery_;
 };
 
 }  // namespace

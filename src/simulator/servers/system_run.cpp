@@ -198,7 +198,10 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   if (failure && runtime.reached_limit()) ran = ClientRunResult{.stopped = *failure, .reached_limit = true};
 
   ClientRunResult result = ran ? std::move(*ran) : ClientRunResult();
-  if (!ran && !failure) result.unavailable = ran.error();  // the servers have not answered the first reads
+  if (!ran && !failure) {
+    result.unavailable = ran.error();
+    result.unavailable_step = "first-reads-fail";
+  }
   checks.finish(result);
   servers->finish(result);
   if (!run.servers.api.empty() && api_of(run.servers).rules_for(api::Meaning::missing).empty())

@@ -24,6 +24,8 @@ struct Container {
   std::vector<std::string> folders = {};  ///< directories to create in the writable layer
   /// Directories below kDataFolder that programs can write directly, as they can on other hosts.
   std::vector<std::string> shared = {};
+  /// The node's name, and a hash of its command and environment. Both are recorded in Options::inputs.
+  std::string node_name = {}, settings_hash = {};
   std::string hostname = {};              ///< what gethostname(2) reports, instead of the host's entry in Options::host_names
   std::vector<std::string> aliases = {};  ///< further names that resolve to the host
   bool uses_landlock = true;              ///< tests disable this second barrier, so that it cannot hide a fault in the first

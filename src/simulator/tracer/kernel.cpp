@@ -91,10 +91,14 @@ void Kernel::hold_to_inputs() {
     options_.inputs->variables.try_emplace(name, value ? '"' + *value + '"' : "not set");
   }
   std::vector<std::string> paths = files_->changed_inputs();
+  const auto compare = [&](std::string& recorded, const std::string& now, const std::string& what) {
+    if (!recorded.empty() && recorded != now) paths.insert(paths.begin(), what);
+    recorded = now;
+  };
   for (const auto& [id, container] : options_.containers) {
-    std::string& recorded = options_.inputs->images[container.image_name];
-    if (!recorded.empty() && recorded != container.image_id) paths.insert(paths.begin(), "the image " + container.image_name);
-    recorded = container.image_id;
+    compare(options_.inputs->containers[container.node_name], container.settings_hash,
+            "the command or environment of " + container.node_name);
+    compare(options_.inputs->images[container.image_name], container.image_id, "the image " + container.image_name);
   }
   paths.resize(std::min(paths.size(), kChangedInputsMax));
   for (const std::string& path : paths) remarks_.push_back(path + " has changed since the original run, so this run may differ");

@@ -72,8 +72,9 @@ struct Inputs {
   std::map<std::string, std::string> files;  ///< a fingerprint of each file's content or modification time; empty for a missing file
   /// Maps each inherited environment variable to its value in quotes, or to `not set`. Variables with secrets are never recorded.
   std::map<std::string, std::string> variables;
-  std::string processor = {};                      ///< the processor architecture, as uname(2) reports it
-  std::map<std::string, std::string> images = {};  ///< the id of each image, by name
+  std::string processor = {};                          ///< the processor architecture, as uname(2) reports it
+  std::map<std::string, std::string> images = {};      ///< the id of each image, by name
+  std::map<std::string, std::string> containers = {};  ///< each Container::settings_hash, by node name
 };
 
 struct Options {

@@ -369,6 +369,7 @@ class Investigation {
       carriers = likely_carriers(*small_history_, follow_values(*small_history_, *counterexample, *trace), *trace);
     }
     add_messages(course_, *trace, struck_messages(*trace, failed_at, message_windows_, carriers));
+    add_losses(course_, *trace, failed_at);
   }
 
   void tell_of_clients(const Counterexample& counterexample) {

@@ -54,7 +54,7 @@ std::vector<ProposedEntry> candidates_for(const Symptom& symptom) {
              .note = "this entry matches every failure of this check; to narrow it, add the last line of the check's output to \"log\""}};
   }
   if (finding.grade == Grade::not_available) {  // the description of a hang is Clio's own text, which may be reworded
-    const std::string log = finding.code.empty() ? "" : "/" + plain_pattern(finding.code) + "/";
+    const std::string log = finding.step.empty() ? "/" + plain_pattern(finding.code) + "/" : pattern_of_step(finding.step);
     return {{.entry = {.log = log, .as = {symptom.kind}}, .note = note_on_breadth(finding)}};
   }
   std::vector<std::string> logs, names, places;

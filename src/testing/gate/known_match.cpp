@@ -36,6 +36,7 @@ bool meets_log(const std::string& log, const run::Finding& finding, const std::f
   const std::string& one_line = finding.ending ? finding.released_line : finding.fatal_line;
   std::vector<std::string> texts{finding.line, one_line};
   if (finding.grade == Grade::not_available) texts.push_back(finding.what);
+  if (!finding.step.empty() && log == pattern_of_step(finding.step)) return true;
   const bool has_masks = log.find('#') != std::string::npos;
   if (has_masks) {
     texts.push_back(masked_line(one_line.empty() && !finding.ending ? logged_line(finding) : one_line));
@@ -62,6 +63,8 @@ bool meets_stack(const std::vector<std::string>& stack, const std::vector<run::F
 }
 
 }  // namespace
+
+std::string pattern_of_step(const std::string& step) { return "step: " + step; }
 
 std::string whole_text(const run::Finding& finding, const std::string& words) {
   return !finding.ending ? words : finding.ending->text() + (words.empty() ? ", no reason" : ", reason: " + words);

@@ -29,4 +29,7 @@ namespace clio::gate {
 [[nodiscard]] std::vector<std::string> matches_of(const Symptom& symptom, const run::RunRecord& record, const Case& one,
                                                   const Config& config, const Origin* origin);
 
+/// Returns the value of `log` that matches the hangs with this run::Finding::step.
+[[nodiscard]] std::string pattern_of_step(const std::string& step);
+
 }  // namespace clio::gate

@@ -18,6 +18,7 @@ nlohmann::ordered_json symptoms_json(const std::vector<Symptom>& symptoms) {
                    {"line", finding.line},
                    {"fatal_line", finding.fatal_line},
                    {"released_line", finding.released_line}});
+    if (!finding.step.empty()) all.back()["step"] = finding.step;
     run::add_ending(all.back(), finding.ending);
     for (const run::Frame& frame : finding.frames) all.back()["frames"].push_back({{"function", frame.function}, {"place", frame.place}});
   }
@@ -35,7 +36,8 @@ std::vector<Symptom> symptoms_in(const nlohmann::ordered_json& json) {
                          .model = one.at("model"),
                          .line = one.at("line"),
                          .fatal_line = one.at("fatal_line"),
-                         .released_line = one.value("released_line", one.at("fatal_line"))};
+                         .released_line = one.value("released_line", one.at("fatal_line")),
+                         .step = one.value("step", "")};
     for (const auto& frame : one.value("frames", nlohmann::ordered_json::array()))
       finding.frames.push_back({frame.at("function"), frame.at("place")});
     all.push_back({std::move(finding), one.at("kind"), one.at("identity")});

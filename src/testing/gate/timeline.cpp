@@ -144,6 +144,17 @@ void add_messages(Course& course, const Trace& trace, const StruckMessages& stru
   }
 }
 
+void add_losses(Course& course, const Trace& trace, Time until) {
+  constexpr std::size_t kLossesShown = 3;
+  for (const Trace::Note& note : trace.notes) {
+    const std::string& lost = trace.texts[note.text];
+    if (trace.texts[note.what] != "power-failed" || lost.empty() || note.at > until) continue;
+    course.losses.push_back(
+        {(note.at - trace.from) / trace.microsecond, trace.nodes[note.node] + " loses data that it had not synced: " + gist_of(lost)});
+    if (course.losses.size() == kLossesShown) return;
+  }
+}
+
 std::vector<std::string> timeline_of(const History& history, std::span<const OpId> operations, const Course& course,
                                      const std::string& file) {
   if (!history.timed() || !history.header().time_unit.exponent || operations.size() > kOperationsShown) return {};
@@ -159,6 +170,7 @@ std::vector<std::string> timeline_of(const History& history, std::span<const OpI
   }
   add_faults(rows, course);
   for (const MessageNote& note : course.messages) rows.push_back({note.at, note.at, note.text});
+  for (const MessageNote& note : course.losses) rows.push_back({note.at, note.at, note.text});
   std::ranges::stable_sort(rows, {}, &TimelineRow::begin);
 
   const int digits = moments.size() == milliseconds.size() ? 3 : 6;  // the order of the operations must show

@@ -26,12 +26,15 @@ struct Course {
   std::vector<MessageNote> messages = {};
   std::vector<run::Fault> shown_by_messages = {};  ///< the message faults whose effect is in `messages`
   std::size_t other_messages = 0;                  ///< the struck messages that `messages` omits
+  std::vector<MessageNote> losses = {};            ///< what disks lost in the first few power failures
 };
 
 /// Returns the message faults of the smallest run that hit messages between nodes.
 [[nodiscard]] std::vector<MessageWindow> message_windows(const run::Shrunk& shrunk, const run::Subject& subject);
-/// Fills in Course::messages and the members after it.
+/// Fills in Course::messages and the two members after it.
 void add_messages(Course& course, const Trace& trace, const StruckMessages& struck);
+/// Fills in Course::losses with the power failures up to the time `until` of the trace.
+void add_losses(Course& course, const Trace& trace, Time until);
 
 /// Returns a timeline with one line per operation: its times, its client, the nodes that responded, and its line number in `file`. The
 /// faults are listed among the operations if there are only a few. The result is empty if there are too many operations, or if the history

@@ -89,7 +89,8 @@ RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
   RunRecord record = stored(site.folder / traits().files.history, reading());
   worlds_.account_for(scenario, record.coverage);
   if (end->has_status(1))
-    record.findings.push_back({.grade = Grade::not_available, .what = "some requests got no response after the faults had healed"});
+    record.findings.push_back(
+        {.grade = Grade::not_available, .what = "some requests got no response after the faults had healed", .step = "no-response"});
   return record;
 }
 

@@ -99,6 +99,7 @@ class SmallStore(ExampleTest):
             self.use("kv", SYNC="no", DATA=data)
             said = self.clio(1, "try", "--compose", "compose.json", *LINES, "--shrink", "5")
             self.assertIn("power failure of store", said)
+            self.assertIn("loses data that it had not synced: ", said)
             self.assertRegex(said, "client . at (front.|store) ")
 
         saved = next(self.folder.glob("clio-gate/latest/runs/*/*/repro.sh")).parent

@@ -44,10 +44,14 @@ TEST_F(ReleasedEntries, MatchFailingUpdates) {
   EXPECT_TRUE(matches("(the last attempted update: write k")) << "today's wording of the same sentence";
 }
 
-TEST_F(ReleasedEntries, AreNoLongerSuggestedWithTheDescriptionOfAHang) {
-  set_flaws("read-only");
+TEST_F(ReleasedEntries, MatchAHangForWhichTheGateNowSuggestsItsStep) {
+  set_flaws("");
+  subject()["server"] = "mkdir {folder}/started || exec sleep 1000; " + subject()["server"].get<std::string>();
   gate();
-  EXPECT_NE(said().find(R"("log": "/no update succeeds/")"), std::string::npos) << said();
+  EXPECT_NE(said().find(R"("log": "step: not-listening")"), std::string::npos) << said();
+  EXPECT_TRUE(matches("step: not-listening")) << said();
+  EXPECT_FALSE(matches("step: ready-fails")) << said();
+  EXPECT_TRUE(matches("/^the servers are not ready after # ms: # does not listen on its port #$/")) << said();
 }
 
 TEST_F(ReleasedEntries, MatchAHangOfTheIncludedStore) {
