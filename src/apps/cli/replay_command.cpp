@@ -12,7 +12,7 @@ If another build saved it, the replay must violate the same model or have the sa
 If you moved the run out of its project, set CLIO_PROJECT to the project's directory.
 
 Examples:
-  clio replay clio-gate/latest/failing/*/seed-1   a failure that clio gate saved
+  clio replay clio-gate/latest/*/*/seed-1         a failure that clio gate saved
   clio replay store/latest smallest               the smallest run of clio maelstrom test
 
 Exit status (a run of clio maelstrom test has Maelstrom's statuses if this build saved it):

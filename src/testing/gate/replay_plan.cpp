@@ -71,7 +71,7 @@ ReplayPlan read_plan(const fs::path& folder) {
   const bool has_plan = fs::exists(folder / kReplayPlanFile);
   if (!has_plan && !fs::exists(folder / kReplayScript))
     throw UsageError(folder.string() + " is not the directory of a saved run; expected a directory that contains " + kReplayScript +
-                     ", such as clio-gate/latest/failing/CASE/seed-1");
+                     ", such as clio-gate/latest/runs/CASE/seed-1");
   ReplayPlan plan = has_plan ? plan_in_json(folder / kReplayPlanFile) : plan_in_released_script(folder);
   const auto lacks_history = [](const ReplayPlan::Run& one) { return one.files.empty(); };
   const bool compares_nothing = plan.mode == ReplayPlan::Mode::compare && std::ranges::any_of(plan.runs, lacks_history);
