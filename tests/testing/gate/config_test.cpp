@@ -128,7 +128,7 @@ TEST(GateConfiguration, SaysWhatIsWrongAndWhere) {
       {"\"keeps\": \"promise\"", "\"keeps\": [\"sequential\"], \"caught\": [\"causal\"]", "subjects[1].caught expects a violation of \"causal\", but \"keeps\" requires \"sequential\", which rules out that violation; remove one of the two"},
       {"{seed} {out}", "{seed}", "subjects[3].command is \"./run {seed}\"; expected a command that writes its history to {out}"},
       {"\"keeps\": [\"causal\"]", "\"keeps\": \"promise\"", "subjects[3].keeps is \"promise\"; expected a list of models; the value \"promise\" is allowed only for Clio's included protocols"},
-      {"\"command\": ", "\"client\": \"x\", \"command\": ", "subjects[3] must have exactly one of the fields protocol, command, client, system, server, server_file and maelstrom"},
+      {"\"command\": ", "\"client\": \"x\", \"command\": ", "subjects[3] must have exactly one of the fields protocol, command, client, system, server, server_file, compose and maelstrom"},
       {"\"name\": \"ours\"", "\"name\": \"theirs\"", "subjects[4].name is \"theirs\"; expected a name that no other subject has"},
       {"\"process\": \"who\"", "\"who\": \"process\"", "subjects[3].columns: found the unknown name 'who' in the mapping; expected process, op, key"},
       {"\"process\": \"who\"", "\"process\": 5", "subjects[3].columns: the column for \"process\" is the number 5; expected a column name"},
