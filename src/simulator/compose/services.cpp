@@ -112,9 +112,10 @@ std::string chosen_role_of(const Service& service, const Request& request) {
 
 }  // namespace
 
-const Json& field_of(const Json& object, const std::string& name) {
+const Json& field_of(const Json& object, std::string_view name) {
   static const Json kNull;
-  return object.is_object() && object.contains(name) ? object[name] : kNull;
+  const auto found = object.find(std::string(name));
+  return found == object.end() ? kNull : *found;
 }
 
 bool have_same_image(const Service& one, const Service& other) {

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "src/simulator/compose/compose.hpp"
@@ -26,7 +27,7 @@ struct Service {
 };
 
 /// Returns a field of an object, or null if it is missing. The result can be iterated in either case.
-[[nodiscard]] const Json& field_of(const Json& object, const std::string& name);
+[[nodiscard]] const Json& field_of(const Json& object, std::string_view name);
 
 /// Returns the services that take part in the test.
 [[nodiscard]] std::vector<Service> services_in(const Json& model, const Request& request);
