@@ -97,7 +97,7 @@ class SmallStore(ExampleTest):
     def test_a_missing_fsync_is_caught_on_a_volume_and_in_the_writable_layer(self):
         for data in ("/data", "/var/lib/kv"):
             self.use("kv", SYNC="no", DATA=data)
-            said = self.clio(1, "try", "--compose", "compose.json", *LINES, "--shrink", "5")
+            said = self.clio(1, "try", "--compose", "compose.json", *LINES, "--shrink", "500")  # shrinking ends by itself
             self.assertIn("power failure of store", said)
             self.assertIn("loses data that it had not synced: ", said)
             self.assertRegex(said, "client . at (front.|store) ")
