@@ -91,6 +91,11 @@ Image image_with(const std::string& configuration) try {
   field("Env", variables);
   field("User", image.user);
   field("WorkingDir", image.directory);
+  field("StopSignal", image.stop_signal);
+  nlohmann::ordered_json volumes;
+  field("Volumes", volumes);
+  for (const auto& [folder, unused] : volumes.items())
+    image.volumes.push_back((fs::path("/") / folder / "").lexically_normal().parent_path());
   for (const std::string& variable : variables) {
     const std::size_t equals = variable.find('=');
     if (equals != std::string::npos) image.environment.emplace_back(variable.substr(0, equals), variable.substr(equals + 1));
@@ -147,9 +152,17 @@ void add_to_cache(const fs::path& folder, const std::string& id, const std::vect
 }  // namespace
 
 std::optional<std::string> id_of(const std::string& name, const std::vector<std::string>& archives) {
-  for (const std::string& file : archives) {
-    for (const SavedImages::Saved& image : saved_in(file).images()) {
-      if (image.id == name || std::ranges::count(image.names, short_name(name)) > 0) return image.id;
+  // In NAME:TAG@DIGEST, the digest decides. The Docker layout does not record it, so the tag is the fallback.
+  std::vector<std::string> spellings{short_name(name)};
+  if (const std::size_t at = name.find('@'); at != std::string::npos) {
+    spellings.push_back(name.substr(at));
+    if (name.find(':', name.rfind('/') + 1) < at) spellings.push_back(short_name(name.substr(0, at)));
+  }
+  for (const std::string& spelling : spellings) {
+    for (const std::string& file : archives) {
+      for (const SavedImages::Saved& image : saved_in(file).images()) {
+        if (image.id == name || std::ranges::count(image.names, spelling) > 0) return image.id;
+      }
     }
   }
   for (const char* engine : kEngines) {
@@ -180,6 +193,7 @@ std::vector<std::string> names_in(const std::vector<std::string>& archives) {
   for (const std::string& file : archives) {
     for (const SavedImages::Saved& image : saved_in(file).images()) names.insert(names.end(), image.names.begin(), image.names.end());
   }
+  std::erase_if(names, [](const std::string& name) { return name.starts_with('@'); });
   return names;
 }
 

@@ -16,7 +16,8 @@ struct Image {
   std::string programs;  ///< see tracer::Container::programs
   std::vector<std::string> entrypoint = {}, command = {};
   std::vector<std::pair<std::string, std::string>> environment = {};
-  std::string user = {}, directory = {};
+  std::string user = {}, directory = {}, stop_signal = {};
+  std::vector<std::string> volumes = {};
 };
 
 /// Returns the id of the image with this name, or nullopt if there is none. Looks in the archives, and then asks docker and podman.

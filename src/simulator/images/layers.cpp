@@ -40,15 +40,18 @@ void write_content(const fs::path& path, const TarReader::Entry& entry, TarReade
 
 }  // namespace
 
-fs::path LayerStack::enter(fs::path folder, const fs::path& path, int& links_left) {
+fs::path LayerStack::enter(fs::path folder, const fs::path& path, int& links_left, Above above) {
   if (path.is_absolute()) folder = root_;
   for (const fs::path& name : path.relative_path()) {
     if (name.empty() || name == ".") continue;
-    if (name == ".." && folder == root_) throw LeadsOutside();
+    if (name == ".." && folder == root_) {
+      if (above == Above::is_rejected) throw LeadsOutside();
+      continue;
+    }
     const fs::path next = name == ".." ? folder.parent_path() : folder / name;
     if (fs::is_symlink(next)) {
       if (--links_left < 0) throw std::runtime_error("a layer has a cycle of symbolic links");
-      folder = enter(folder, fs::read_symlink(next), links_left);
+      folder = enter(folder, fs::read_symlink(next), links_left, Above::is_root);
       continue;
     }
     if (fs::create_directory(next)) set_usable_mode(next, S_IFDIR | 0755);
@@ -60,8 +63,8 @@ fs::path LayerStack::enter(fs::path folder, const fs::path& path, int& links_lef
 fs::path LayerStack::place_of(const std::string& name) {
   const fs::path path = name.substr(0, name.find_last_not_of('/') + 1);
   int links_left = kLinksInEntryMax;
-  if (!path.has_filename() || path.filename() == "." || path.filename() == "..") return enter(root_, path, links_left);
-  return enter(root_, path.parent_path(), links_left) / path.filename();
+  if (!path.has_filename() || path.filename() == "." || path.filename() == "..") return enter(root_, path, links_left, Above::is_rejected);
+  return enter(root_, path.parent_path(), links_left, Above::is_rejected) / path.filename();
 }
 
 void LayerStack::remove_from_lower_layers(const fs::path& path) const {

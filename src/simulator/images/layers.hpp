@@ -22,9 +22,12 @@ class LayerStack {
   void apply(TarReader& layer);
 
  private:
+  /// What ".." means in the root. In a link it stays there, as it does in a container.
+  enum class Above : std::uint8_t { is_rejected, is_root };
+
   /// Returns the real path of the entry. Links in its parents are followed inside the image, and missing parents are created.
   [[nodiscard]] std::filesystem::path place_of(const std::string& name);
-  [[nodiscard]] std::filesystem::path enter(std::filesystem::path folder, const std::filesystem::path& path, int& links_left);
+  [[nodiscard]] std::filesystem::path enter(std::filesystem::path folder, const std::filesystem::path& path, int& links_left, Above above);
   void add(const TarReader::Entry& entry, TarReader& layer);
   void remove_from_lower_layers(const std::filesystem::path& path) const;
 

@@ -30,9 +30,12 @@ std::string blob_of(const Document& descriptor) {
   return "blobs/" + digest;
 }
 
-bool is_for_this_machine(const Document& descriptor) {
-  return !descriptor.contains("platform") || descriptor["platform"].value("architecture", "") == own_architecture();
+/// Takes an image's configuration, or the "platform" of a descriptor.
+bool is_own_platform(const Document& platform) {
+  return platform.is_object() && platform.value("os", "") == "linux" && platform.value("architecture", "") == own_architecture();
 }
+
+bool is_for_this_machine(const Document& descriptor) { return !descriptor.contains("platform") || is_own_platform(descriptor["platform"]); }
 
 }  // namespace
 
@@ -70,6 +73,8 @@ SavedImages::SavedImages(std::string file) try : file_(std::move(file)) {
   } else {
     throw std::runtime_error("it has neither manifest.json nor index.json; expected the output of docker save or podman save");
   }
+  std::ranges::stable_partition(images_,
+                                [](const Saved& image) { return is_own_platform(Document::parse(image.configuration, nullptr, false)); });
 } catch (const Document::exception& error) {
   throw std::runtime_error("its manifest is not valid: " + printable(error.what()));
 }
@@ -126,12 +131,16 @@ void SavedImages::read_oci_index(const std::string& index, const std::vector<std
     return add_image(names, blob_of(document.at("config")), layers);
   }
   for (const Document& descriptor : document["manifests"]) {
-    // Engines omit the blobs of other platforms. An image at the top is kept anyway, so that a message can name its platform.
-    if (depth > 0 && (!is_for_this_machine(descriptor) || !documents_.contains(blob_of(descriptor)))) continue;
+    // Engines omit the blobs of other platforms. If the top has no other image, it is kept anyway, so that a message can name its platform.
+    const bool is_optional =
+        depth > 0 || (!is_for_this_machine(descriptor) && std::ranges::any_of(document["manifests"], is_for_this_machine));
+    if (is_optional && (!is_for_this_machine(descriptor) || !documents_.contains(blob_of(descriptor)))) continue;
     if (images_.size() > kIndirectionsMax * documents_.size()) throw std::runtime_error("its indexes list too many images");
     const Document annotations = descriptor.value("annotations", Document::object());
     const std::string name = annotations.value("io.containerd.image.name", annotations.value("org.opencontainers.image.ref.name", ""));
-    read_oci_index(blob_of(descriptor), depth > 0 || name.empty() ? names : std::vector{name}, depth + 1);
+    std::vector<std::string> its_names = depth > 0 || name.empty() ? names : std::vector{name};
+    its_names.push_back("@" + descriptor.at("digest").get<std::string>());
+    read_oci_index(blob_of(descriptor), its_names, depth + 1);
   }
 }
 

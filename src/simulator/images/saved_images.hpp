@@ -12,7 +12,7 @@ namespace clio::images {
 class SavedImages {
  public:
   struct Saved {
-    std::vector<std::string> names;   ///< in the form of short_name()
+    std::vector<std::string> names;   ///< in the form of short_name(), or "@" and the digest of a manifest or an index
     std::string id;                   ///< the digest of its configuration, as "sha256:" and 64 digits
     std::string configuration;        ///< as JSON
     std::vector<std::string> layers;  ///< the names of entries in the archive, lowest first

@@ -8,7 +8,7 @@ import subprocess
 import tarfile
 import unittest
 
-from support import CLIENT, CLIO, ImageTest, directory, docker_archive, entry, file, link, oci_archive, tar_of, tree_of, with_shell
+from support import ARCHITECTURE, CLIENT, CLIO, ImageTest, directory, docker_archive, entry, file, link, oci_archive, tar_of, tree_of, with_shell
 
 
 class Layers(ImageTest):
@@ -44,8 +44,11 @@ class Layers(ImageTest):
         self.assertEqual(self.listing(*layers), ["in:l", "real:d", "real/new:f"])
         self.assertEqual(tree_of(outside), before)
 
+    def test_a_link_above_the_root_stays_at_the_root(self):
+        self.assertEqual(self.listing([directory("a"), link("b/up", "../../../a")], [file("b/up/x")]), ["x:f"])
+
     def test_entries_that_lead_outside_are_rejected(self):
-        for layer in ([file("../x")], [file("a/../../x")], [link("up", ".."), file("up/x")], [file(".wh...")],
+        for layer in ([file("../x")], [file("a/../../x")], [file(".wh...")],
                       [entry("x", tarfile.LNKTYPE, target="../config.json")]):
             self.assertIn("leads outside the image", self.rejection(layer))
         self.assertIn("cannot be unpacked", self.rejection([entry("x", tarfile.LNKTYPE, target="/etc/passwd")]))
@@ -79,6 +82,21 @@ class Sources(ImageTest):
             self.environment["CLIO_CACHE"] = str(self.folder / ("cache-" + name))
             self.assertEqual(self.run_job({"command": ["sh", "-c", "echo /x*"]}, "--images", name), "/x\n")
         self.assertFalse((self.mock / "calls").exists())
+
+    def test_the_image_for_this_platform_is_chosen(self):
+        foreign = [{"os": "windows", "architecture": ARCHITECTURE}, {"os": "linux", "architecture": "s390x"}]
+        for is_nested in (True, False):
+            (self.folder / "job.tar").write_bytes(oci_archive("job:latest", [with_shell()], foreign, is_nested))
+            self.assertEqual(self.run_job({"command": ["sh", "-c", "echo runs"]}, "--images", "job.tar"), "runs\n")
+
+    def test_a_name_may_have_a_digest(self):
+        archive = oci_archive("job:1", [with_shell()])
+        (self.folder / "job.tar").write_bytes(archive)
+        with tarfile.open(self.folder / "job.tar") as opened:
+            own = json.load(opened.extractfile("index.json"))["manifests"][0]["digest"]
+        for name in ("job:1@sha256:" + "1" * 64, "job@" + own):
+            self.assertEqual(self.run_job({"command": ["sh", "-c", "echo runs"]}, "--images", "job.tar", image=name), "runs\n")
+        self.assertIn("contain only job:1.", self.run_job({}, "--images", "job.tar", image="job@sha256:" + "1" * 64, status=2))
 
     def test_a_missing_image_is_never_pulled(self):
         (self.folder / "other.tar").write_bytes(docker_archive("other:1", [[]])[0])

@@ -140,6 +140,10 @@ class Programs(ImageTest):
         self.assertIn("Exec format error", self.run_job({"command": ["/text"]}, status=2))
         self.assertIn("has no default command", self.run_job({}, status=2))
 
+    def test_the_search_for_a_command_skips_files_that_are_not_executable(self):
+        self.add_to_engine("job", [[*with_shell(), file("usr/local/bin/sh", "text")]])
+        self.assertEqual(self.run_script("echo runs"), "runs\n")
+
     def test_a_role_with_processes_runs_them_in_its_image(self):
         self.add_to_engine("job", [with_shell("cat", "sleep")])
         process = {"command": "cat {folder}/conf /made; exec sleep 100000", "files": {"conf": "node {id}\n"}}

@@ -87,9 +87,9 @@ def digest(content):
     return hashlib.sha256(content).hexdigest()
 
 
-def configuration(layers, config, architecture=ARCHITECTURE):
+def configuration(layers, config, architecture=ARCHITECTURE, os="linux"):
     rootfs = {"type": "layers", "diff_ids": ["sha256:" + digest(layer) for layer in layers]}
-    return json.dumps({"os": "linux", "architecture": architecture, "config": config, "rootfs": rootfs}).encode()
+    return json.dumps({"os": os, "architecture": architecture, "config": config, "rootfs": rootfs}).encode()
 
 
 def docker_archive(name, layers, config=None, architecture=ARCHITECTURE):
@@ -104,8 +104,9 @@ def docker_archive(name, layers, config=None, architecture=ARCHITECTURE):
     return tar_of(entries), "sha256:" + digest(text)
 
 
-def oci_archive(name, layers):
-    """Returns an archive in the OCI layout with compressed layers. Its index also lists a platform whose blobs are missing."""
+def oci_archive(name, layers, foreign=(), is_nested=True):
+    """Returns an archive in the OCI layout with compressed layers. Its index also lists a platform whose blobs are missing,
+    and an empty image for each `foreign` platform."""
     blobs = []
 
     def descriptor(content, **fields):
@@ -116,8 +117,10 @@ def oci_archive(name, layers):
     layers = [tar_of(layer) for layer in layers]
     manifest = {"config": descriptor(configuration(layers, {})), "layers": [descriptor(gzip.compress(layer)) for layer in layers]}
     platforms = [{"digest": "sha256:" + "0" * 64, "platform": {"os": "linux", "architecture": "s390x"}},
+                 *(descriptor({"config": descriptor(configuration([], {}, **one)), "layers": []}, platform=one) for one in foreign),
                  descriptor(manifest, platform={"os": "linux", "architecture": ARCHITECTURE})]
-    index = {"manifests": [descriptor({"manifests": platforms}, annotations={"org.opencontainers.image.ref.name": name})]}
+    top = [descriptor({"manifests": platforms})] if is_nested else platforms
+    index = {"manifests": [{**one, "annotations": {"org.opencontainers.image.ref.name": name}} for one in top]}
     return tar_of([*blobs, file("index.json", json.dumps(index)), file("oci-layout", '{"imageLayoutVersion": "1.0.0"}')])
 
 

@@ -72,13 +72,15 @@ Credentials credentials_for(const Account& user, const std::string& group_name, 
   return credentials;
 }
 
-/// Returns the path of the first file in the search path that has this name.
+/// Returns the path of the first executable file in the search path that has this name.
 std::string program_named(const std::string& name, const std::string& search_path, const Executable::Resolver& resolve) {
   if (name.find('/') != std::string::npos) return name;
   for (const std::string& folder : fields_of(search_path, ':')) {
     std::string path = (folder.empty() ? "." : folder) + "/" + name;
     try {
-      if (FileStatus status{}; ::stat(resolve(path).real.c_str(), &status) == 0 && S_ISREG(status.st_mode)) return path;
+      FileStatus status{};
+      if (::stat(resolve(path).real.c_str(), &status) == 0 && S_ISREG(status.st_mode) && (usable_mode(status.st_mode) & S_IXUSR) != 0)
+        return path;
     } catch (const Failure&) {
       continue;
     }
