@@ -163,6 +163,8 @@ class ClientRecording {
       return ExitStatus::unusable;
     }
     if (!asked_.scenario_file.empty()) return compare_with(asked_.story, outcome, history, told);
+    if (!servers_failed && files_.record.empty() && std::ranges::any_of(run.remarks, run::forbids_pass, &Warning::code))
+      return ExitStatus::undecided;
     return servers_failed ? ExitStatus::violated : ExitStatus::holds;
   }
 

@@ -59,7 +59,8 @@ Exit status:
      the included store's invariant failed, a scenario had an unexpected result, a server exited, or
      the servers did not recover. The last two are ignored with --system in real time
   2  bad usage, the run could not be executed, or no client operation succeeded
-  3  the scenario expects a verdict for a model, but that model is undecided
+  3  the scenario expects a verdict for a model, but that model is undecided; or the faults
+     missed some of the servers' data or traffic
   4  internal error)";
 
 /// An option that the system's program takes under the same name.

@@ -25,10 +25,10 @@
 #include "src/simulator/run/scenario.hpp"
 #include "src/simulator/run/time_units.hpp"
 #include "src/simulator/run/trace.hpp"
+#include "src/simulator/runtime/runtime.hpp"
 
 namespace clio {
 
-class Runtime;
 
 /// A server's process that ended by itself, and was started again.
 struct ServerExit {
@@ -219,6 +219,8 @@ struct ClientRunHooks {
   std::size_t random_replicas = 0;
   /// If set, it replaces the run's command: gives the command of the client that runs as this session (CLIO_SESSION).
   std::function<std::string(std::size_t session)> command_of = {};
+  /// May change the command of each client before it starts.
+  std::function<void(Runtime::Command&)> prepare = {};
   /// Variables for the clients. Unlike their command, these may hold passwords.
   std::vector<std::pair<std::string, std::string>> environment = {};
   /// Whether the clients are a system's program. If one exits with status 2 before the history begins, it has said why no run can be made.

@@ -70,6 +70,7 @@ bool ClientSessions::start_client(Session& session) {
                            .beside = session.name % config_.nodes};
   if (hooks_.exchanges) command.exchanges = std::bind_front(hooks_.exchanges, session.place);
   command.environment.insert(command.environment.end(), hooks_.environment.begin(), hooks_.environment.end());
+  if (hooks_.prepare) hooks_.prepare(command);
   const std::optional<std::string> refused = session.client.start(std::move(command));
   if (refused)
     give_up("cannot start a client: " + *refused);

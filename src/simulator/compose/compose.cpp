@@ -4,6 +4,7 @@
 #include "src/simulator/compose/compose.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
 
 #include "adapters/text/shell_word.hpp"
@@ -51,9 +52,38 @@ Json healthcheck_of(const Service& service) {
   return words;
 }
 
-bool is_restarted(const Service& service) {
-  const Json& policy = field_of(field_of(service.fields, "deploy"), "restart_policy");
-  return policy.is_null() ? service.fields.value("restart", "no") != "no" : policy.value("condition", "any") != "none";
+/// Returns the container's field `restart`.
+std::string restart_policy_of(const Service& service) {
+  const Json& in_deploy = field_of(field_of(service.fields, "deploy"), "restart_policy");
+  const std::string policy = in_deploy.is_null() ? service.fields.value("restart", "no") : in_deploy.value("condition", "any");
+  if (policy == "no" || policy == "none") return "no";
+  return policy.starts_with("on-failure") || service.runs_once ? "on-failure" : "always";
+}
+
+/// Compose prints a duration as Go does, such as "1m30s".
+std::int64_t milliseconds_in(const std::string& duration) {
+  static const std::map<std::string, double> kUnits{{"h", 3'600'000}, {"m", 60'000}, {"s", 1000}, {"ms", 1}};
+  double sum = 0;
+  for (const Regex::Match& part : Regex(R"((\d[\d.]*)(ms|h|m|s))").matches_in(duration)) sum += std::stod(part[1]) * kUnits.at(part[2]);
+  return std::llround(sum);
+}
+
+/// Older versions of Compose print a mapping. The name host-gateway stands for the machine, which has this address under Docker.
+Json extra_hosts_of(const Service& service) {
+  const Json& given = field_of(service.fields, "extra_hosts");
+  Json entries;
+  for (const auto& [name, value] : given.items()) {
+    std::string entry = (given.is_object() ? name + "=" : "") + value.get<std::string>();
+    replace_all(entry, "host-gateway", "172.17.0.1");
+    entries.push_back(entry);
+  }
+  return entries;
+}
+
+std::set<std::string> networks_of(const Service& service) {
+  std::set<std::string> names;
+  for (const auto& [name, settings] : field_of(service.fields, "networks").items()) names.insert(name);
+  return names;
 }
 
 class Translation {
@@ -92,18 +122,29 @@ class Translation {
       if (const Json& words = field_of(service.fields, name); !words.is_null()) container[name] = literal_words(words);
     }
     for (const auto& [name, value] : field_of(service.fields, "environment").items()) {
+      if (value.is_null()) container["unset"].push_back(name);
       if (!value.is_null()) container["environment"][name] = literal(value);
     }
-    for (const char* name : {"user", "working_dir", "hostname"}) {
+    for (const char* name : {"user", "working_dir", "hostname", "stop_signal"}) {
       if (service.fields.contains(name)) container[name] = unescaped(service.fields[name]);
     }
     add("aliases", aliases_of(service, replica));
     add("mounts", mounts_of(service));
+    if (service.fields.value("read_only", false)) container["read_only"] = true;
+    // Reading from a terminal waits too.
+    if (service.fields.value("stdin_open", false) || service.fields.value("tty", false)) container["stdin_open"] = true;
+    for (const Json& network : field_of(service.fields, "networks")) {
+      if (network.contains("ipv4_address")) container["ip_addresses"].push_back(network["ipv4_address"]);
+    }
+    if (std::ranges::any_of(services_, [&](const Service& other) { return networks_of(other) != networks_of(service); }))
+      add("networks", networks_of(service));
+    add("extra_hosts", extra_hosts_of(service));
     if (!service.published.empty()) container["port"] = service.published.front();
     add("healthcheck", healthcheck_of(service));
     add("depends_on", dependencies_of(service));
     if (service.runs_once || may_be_job(service, group)) container["exits"] = service.runs_once ? "once" : "maybe";
-    if (is_restarted(service)) container["retries_start"] = true;
+    if (const std::string policy = restart_policy_of(service); policy != "no") container["restart"] = policy;
+    if (service.fields.contains("stop_grace_period")) container["stop_timeout_ms"] = milliseconds_in(service.fields["stop_grace_period"]);
     return container;
   }
 
@@ -119,6 +160,8 @@ class Translation {
         if (text.starts_with(service.name + ":")) aliases.insert(text.substr(service.name.size() + 1));
       }
     }
+    if (service.fields.contains("domainname"))
+      aliases.insert(service.fields.value("hostname", service.nodes[replica]) + "." + service.fields["domainname"].get<std::string>());
     aliases.erase(service.nodes[replica]);
     return aliases;
   }
@@ -126,26 +169,26 @@ class Translation {
   /// Sources are relative to the working directory, so that the file is the same in every checkout.
   [[nodiscard]] Json mounts_of(const Service& service) const {
     Json mounts;
-    const auto add_bind = [&](const Json& source, const std::string& target) {
-      mounts.push_back(
-          {{"source", std::filesystem::path(unescaped(source)).lexically_proximate(std::filesystem::current_path())}, {"target", target}});
+    const auto add = [&](const Json& given) {
+      const Json& volume = field_of(given, "volume");
+      Json& mount = mounts.emplace_back();
+      if (given.at("type") == "bind")
+        mount["source"] = std::filesystem::path(unescaped(given.at("source"))).lexically_proximate(std::filesystem::current_path());
+      mount["target"] = "/" / std::filesystem::path(unescaped(given.at("target")));
+      if (given["type"] == "volume" && (field_of(volume, "nocopy") == true || volume.contains("subpath"))) mount["type"] = "empty";
+      if (given["type"] == "tmpfs") mount["type"] = "tmpfs";
+      if (given.value("read_only", false)) mount["read_only"] = true;
     };
-    for (const Json& mount : field_of(service.fields, "volumes")) {
-      const std::string target = "/" / std::filesystem::path(unescaped(mount.at("target")));
-      if (mount.at("type") == "bind") {
-        add_bind(mount.at("source"), target);
-      } else {
-        mounts.push_back({{"target", target}});
-      }
-    }
+    for (const Json& mount : field_of(service.fields, "volumes")) add(effective_mount(model_, mount));
     for (const Json& folder : field_of(service.fields, "tmpfs")) {
-      const std::string text = unescaped(folder);
-      mounts.push_back({{"target", text.substr(0, text.find(':'))}});
+      const std::string text = folder;
+      add({{"type", "tmpfs"}, {"target", text.substr(0, text.find(':'))}, {"read_only", !Regex("[:,]ro(,|$)").matches_in(text).empty()}});
     }
     for (const auto& [kind, folder] : {std::pair("configs", "/"), {"secrets", "/run/secrets"}}) {
       for (const Json& use : field_of(service.fields, kind)) {
         const std::string source = use.at("source");
-        add_bind(model_.at(kind).at(source).at("file"), std::filesystem::path(folder) / use.value("target", source));
+        const std::string target = std::filesystem::path(folder) / use.value("target", source);
+        add({{"type", "bind"}, {"source", model_.at(kind).at(source).at("file")}, {"target", target}, {"read_only", true}});
       }
     }
     return mounts;
@@ -161,27 +204,41 @@ class Translation {
       if (dependency.is_null()) continue;
       const std::string condition = dependency.value("condition", "service_started");
       if (!kConditions.contains(condition)) expected("services." + service.name + ".depends_on", condition, "a condition that Clio knows");
-      for (const std::string& node : other.nodes) dependencies[node] = kConditions.at(condition);
+      const bool may_be_unhealthy = condition == "service_healthy" && !dependency.value("required", true);
+      for (const std::string& node : other.nodes) dependencies[node] = may_be_unhealthy ? "checked" : kConditions.at(condition);
     }
     return dependencies;
   }
 
-  /// Returns the nodes with a published port, in the role that has the most of them.
+  /// Returns the placeholders for the group's nodes that publish a port, and their number.
+  [[nodiscard]] static std::pair<std::string, std::size_t> addresses_in(const Group& group) {
+    std::vector<std::string> addresses;
+    std::size_t nodes = 0;
+    for (const Service* service : group.services) {
+      for (std::size_t replica = 0; replica < service->nodes.size(); ++replica, ++nodes) {
+        if (!service->published.empty() && !service->runs_once)
+          addresses.push_back("{" + group.role + ".addresses[" + std::to_string(nodes) + "]}");
+      }
+    }
+    return {addresses.size() == nodes ? "{" + group.role + ".addresses}" : joined(addresses, ","), addresses.size()};
+  }
+
+  /// Returns the nodes with a published port, in the roles of the image that has the most of them.
   [[nodiscard]] std::string client_addresses() const {
     std::string best;
     std::size_t most = 0;
-    for (const Group& group : groups_) {
-      std::vector<std::string> addresses;
+    for (const Group& one : groups_) {
+      std::vector<std::string> parts;
       std::size_t nodes = 0;
-      for (const Service* service : group.services) {
-        for (std::size_t replica = 0; replica < service->nodes.size(); ++replica, ++nodes) {
-          if (!service->published.empty() && !service->runs_once)
-            addresses.push_back("{" + group.role + ".addresses[" + std::to_string(nodes) + "]}");
-        }
+      for (const Group& group : groups_) {
+        const auto [addresses, count] = addresses_in(group);
+        if (count == 0 || !have_same_image(*group.services.front(), *one.services.front())) continue;
+        parts.push_back(addresses);
+        nodes += count;
       }
-      if (addresses.size() <= most) continue;
-      most = addresses.size();
-      best = most == nodes ? "{" + group.role + ".addresses}" : joined(addresses, ",");
+      if (nodes <= most) continue;
+      most = nodes;
+      best = joined(parts, ",");
     }
     return best;
   }

@@ -70,6 +70,10 @@ bool is_numbered(const Service& service) { return without_digits(service.name) !
 bool belong_together(const Service& one, const Service& other) {
   if (!have_same_image(one, other) || one.runs_once != other.runs_once) return false;
   if (without_digits(one.name) == without_digits(other.name)) return true;
+  const auto is_single_server = [](const Service& service) {
+    return !service.published.empty() && service.nodes.size() == 1 && !is_numbered(service);
+  };
+  if (is_single_server(one) && is_single_server(other)) return true;
   if (one.ports != other.ports) return false;
   return !one.ports.empty() || (!is_numbered(one) && !is_numbered(other));
 }
@@ -116,6 +120,15 @@ const Json& field_of(const Json& object, std::string_view name) {
   static const Json kNull;
   const auto found = object.find(std::string(name));
   return found == object.end() ? kNull : *found;
+}
+
+Json effective_mount(const Json& model, Json mount) {
+  const Json& options = field_of(field_of(field_of(model, "volumes"), mount.value("source", "")), "driver_opts");
+  if (mount.at("type") != "volume" || options.empty()) return mount;
+  const bool is_bind = options.value("o", "").find("bind") != std::string::npos;
+  mount["type"] = is_bind ? "bind" : options.value("type", "volume");
+  if (is_bind) mount["source"] = options.at("device");
+  return mount;
 }
 
 bool have_same_image(const Service& one, const Service& other) {

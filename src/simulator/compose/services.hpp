@@ -32,8 +32,11 @@ struct Service {
 /// Returns the services that take part in the test.
 [[nodiscard]] std::vector<Service> services_in(const Json& model, const Request& request);
 
-/// Rejects what Clio cannot simulate, and returns a warning for everything else that it does not honour.
+/// Rejects what Clio cannot simulate, and returns a warning for each field that it ignores.
 [[nodiscard]] std::vector<std::string> check_support(const Json& model, const std::vector<Service>& services);
+
+/// Returns an entry of a service's `volumes`. A named volume whose driver options make it a tmpfs or a bind mount becomes one.
+[[nodiscard]] Json effective_mount(const Json& model, Json mount);
 
 /// Services that form one role.
 struct Group {

@@ -1,5 +1,5 @@
-// Decides what happens to each field of the Compose Specification. A field that no list names gets a warning, so a new field is never
-// ignored silently.
+// Decides what happens to each field of the Compose Specification. A field that no list names is rejected, so a new field is never
+// ignored.
 //
 // Tested by tests/simulator/images/compose_test.py.
 #include <algorithm>
@@ -13,12 +13,19 @@ namespace {
 
 /// Compose has already applied `env_file`, `extends` and `profiles`. The image must match `platform`, and the simulator reaps orphans as
 /// `init` would.
-constexpr std::string_view kHonoured[] = {"build",    "command",     "configs",  "container_name", "depends_on",  "deploy",   "entrypoint",
-                                          "env_file", "environment", "expose",   "extends",        "healthcheck", "hostname", "image",
-                                          "init",     "links",       "networks", "platform",       "ports",       "profiles", "restart",
-                                          "scale",    "secrets",     "user",     "volumes",        "working_dir"};
+constexpr std::string_view kHonoured[] = {
+    "build",       "command",   "configs",     "container_name", "depends_on", "deploy",      "domainname",
+    "entrypoint",  "env_file",  "environment", "expose",         "extends",    "extra_hosts", "healthcheck",
+    "hostname",    "image",     "init",        "links",          "networks",   "platform",    "ports",
+    "profiles",    "read_only", "restart",     "scale",          "secrets",    "stdin_open",  "stop_grace_period",
+    "stop_signal", "tmpfs",     "tty",         "user",           "volumes",    "working_dir"};
 /// These do not change what a container's programs see.
-constexpr std::string_view kWithoutEffect[] = {"annotations", "attach", "develop", "label_file", "labels", "logging", "pull_policy"};
+constexpr std::string_view kWithoutEffect[] = {"annotations", "attach",  "develop",     "label_file",
+                                               "labels",      "logging", "pull_policy", "pull_refresh_after"};
+/// The beginnings of fields about resources, permissions and outside name servers. The simulator models none of these.
+constexpr std::string_view kIgnored[] = {"blkio_",    "cap_",        "cgroup",  "cpu",     "device_cgroup", "dns",     "group_add",
+                                         "isolation", "mac_address", "mem",     "oom_",    "pids_limit",    "runtime", "security_opt",
+                                         "shm_size",  "storage_opt", "sysctls", "ulimits", "userns_mode"};
 
 constexpr std::pair<std::string_view, std::string_view> kRejected[] = {
     {"devices", "the simulator has no devices"},
@@ -27,6 +34,10 @@ constexpr std::pair<std::string_view, std::string_view> kRejected[] = {
     {"network_mode", "each node has its own address in one simulated network"},
     {"pid", "nodes cannot see each other's processes"},
     {"volumes_from", "nodes cannot share files"},
+    {"ipc", "nodes cannot share memory"},
+    {"post_start", "Clio runs no hooks"},
+    {"pre_start", "Clio runs no hooks"},
+    {"pre_stop", "Clio runs no hooks"},
     {"provider", "Clio starts only images"}};
 
 [[noreturn]] void reject(const std::string& service, const std::string& field, std::string_view why) {
@@ -49,17 +60,9 @@ class IgnoredFields {
   }
 
   [[nodiscard]] std::vector<std::string> warnings() const {
-    static const std::map<std::string, std::string> kConsequences{
-        {"tmpfs", ": the directory is on the node's disk, and keeps its files when the node restarts"},
-        {"networks.ipv4_address", ": the nodes have other addresses, so they must use host names"},
-        {"stop_signal", ": a graceful shutdown uses SIGTERM"},
-        {"volumes.external", ": the volume begins with the image's content"}};
     std::vector<std::string> texts;
-    for (const auto& [field, services] : services_) {
-      const auto consequence = kConsequences.find(field);
-      texts.push_back("Clio ignores " + field + " of " + listed(std::vector(services.begin(), services.end())) +
-                      (consequence == kConsequences.end() ? "" : consequence->second));
-    }
+    for (const auto& [field, services] : services_)
+      texts.push_back("Clio ignores " + field + " of " + listed(std::vector(services.begin(), services.end())));
     return texts;
   }
 
@@ -70,29 +73,35 @@ class IgnoredFields {
 void check_fields(const Service& service, IgnoredFields& ignored) {
   for (const auto& [name, value] : service.fields.items()) {
     const bool is_default =
-        is_unset(value) || (name == "network_mode" && value == "bridge") || (name == "stop_signal" && value == "SIGTERM");
+        is_unset(value) || (name == "network_mode" && value == "bridge") || (name == "ipc" && (value == "private" || value == "shareable"));
     if (is_default || name.starts_with("x-") || std::ranges::count(kHonoured, name) + std::ranges::count(kWithoutEffect, name) > 0)
       continue;
     for (const auto& [rejected, why] : kRejected) {
       if (name == rejected) reject(service.name, name, why);
     }
+    if (std::ranges::none_of(kIgnored, [&field = name](std::string_view beginning) { return field.starts_with(beginning); }))
+      reject(service.name, name, "the simulator cannot honour it");
     ignored.add(service, name);
   }
   ignored.add_others(service, field_of(service.fields, "deploy"), "deploy.", {"replicas", "restart_policy", "labels", "mode"});
-  for (const Json& network : field_of(service.fields, "networks")) ignored.add_others(service, network, "networks.", {"aliases"});
+  for (const Json& network : field_of(service.fields, "networks")) {
+    for (const std::string field : {"ipv6_address", "link_local_ips"}) {
+      if (network.contains(field)) reject(service.name, "networks." + field, "nodes have only ordinary IPv4 addresses");
+    }
+    ignored.add_others(service, network, "networks.", {"aliases", "ipv4_address"});
+  }
 }
 
 void check_mounts(const Json& model, const Service& service, IgnoredFields& ignored) {
   std::set<std::string> volumes;
-  for (const Json& mount : field_of(service.fields, "volumes")) {
+  for (const Json& given : field_of(service.fields, "volumes")) {
+    const Json mount = effective_mount(model, given);
     const std::string type = mount.at("type"), source = mount.value("source", "");
     if (type == "volume" && !source.empty() && !volumes.insert(source).second)
       reject(service.name, "volumes", "it mounts the volume " + source + " twice, and each mount would be a separate directory");
     const bool is_socket = source.ends_with(".sock") || std::filesystem::is_socket(source);
     if (type == "bind" && is_socket) reject(service.name, "volumes", "nodes cannot reach the machine's socket " + source);
-    if (type == "tmpfs") ignored.add(service, "tmpfs");
     if (type != "bind" && type != "volume" && type != "tmpfs") reject(service.name, "volumes", "it has a mount of the type " + type);
-    ignored.add_others(service, field_of(mount, "volume"), "volumes.", {});
     if (type == "volume")
       ignored.add_others(service, field_of(field_of(model, "volumes"), source), "volumes.", {"name", "labels", "driver"});
   }
@@ -104,42 +113,31 @@ void check_mounts(const Json& model, const Service& service, IgnoredFields& igno
   }
 }
 
-/// The nodes that mount one source.
-struct MountUsers {
-  std::vector<std::string> nodes;
-  const Service* writer = nullptr;
-};
-
-void check_shared_mounts(const std::vector<Service>& services, std::vector<std::string>& warnings) {
-  std::map<std::pair<std::string, std::string>, MountUsers> users;  // by type and source
+/// The simulator watches shared bind mounts while the nodes run, because many are only for logs.
+void check_shared_volumes(const Json& model, const std::vector<Service>& services) {
+  std::map<std::string, std::vector<std::string>> users;
+  std::map<std::string, std::string> writers;
   for (const Service& service : services) {
     for (const Json& mount : field_of(service.fields, "volumes")) {
-      if (!mount.contains("source")) continue;
-      MountUsers& of_source = users[{mount.at("type"), mount["source"]}];
-      for (const std::string& node : service.nodes) {
-        if (std::ranges::count(of_source.nodes, node) == 0) of_source.nodes.push_back(node);
-      }
-      if (!mount.value("read_only", false)) of_source.writer = &service;
+      if (mount.at("type") != "volume" || !mount.contains("source") || effective_mount(model, mount)["type"] == "bind") continue;
+      std::ranges::copy(service.nodes, std::back_inserter(users[mount["source"]]));
+      if (!mount.value("read_only", false)) writers[mount["source"]] = service.name;
     }
   }
-  for (const auto& [key, of_source] : users) {
-    const auto& [type, source] = key;
-    if (of_source.nodes.size() < 2 || of_source.writer == nullptr) continue;
-    const std::string sharers = listed(of_source.nodes);
-    if (type == "volume")
-      reject(of_source.writer->name, "volumes", sharers + " share the volume " + source + ", and each node has its own disk");
-    const std::string shown = std::filesystem::proximate(source);
-    warnings.push_back(sharers + " mount " + shown + ", but each gets its own copy, so they cannot exchange files through it");
+  for (const auto& [volume, writer] : writers) {
+    if (users[volume].size() > 1)
+      reject(writer, "volumes", listed(users[volume]) + " share the volume " + volume + ", and each node has its own disk");
   }
 }
 
-bool have_same_networks(const Service& one, const Service& other) {
-  const auto names = [](const Service& service) {
-    std::set<std::string> networks;
-    for (const auto& [name, settings] : field_of(service.fields, "networks").items()) networks.insert(name);
-    return networks;
-  };
-  return names(one) == names(other);
+void check_name_servers(const Service& service, const std::vector<Service>& services) {
+  for (const Service& other : services) {
+    for (const Json& network : field_of(other.fields, "networks")) {
+      for (const Json& server : field_of(service.fields, "dns")) {
+        if (server == field_of(network, "ipv4_address")) reject(service.name, "dns", "names resolve only through /etc/hosts");
+      }
+    }
+  }
 }
 
 }  // namespace
@@ -149,12 +147,10 @@ std::vector<std::string> check_support(const Json& model, const std::vector<Serv
   for (const Service& service : services) {
     check_fields(service, ignored);
     check_mounts(model, service, ignored);
+    check_name_servers(service, services);
   }
-  std::vector<std::string> warnings = ignored.warnings();
-  check_shared_mounts(services, warnings);
-  if (!std::ranges::all_of(services, [&](const Service& service) { return have_same_networks(service, services.front()); }))
-    warnings.emplace_back("Clio merges the Compose file's networks, so every service can reach every other");
-  return warnings;
+  check_shared_volumes(model, services);
+  return ignored.warnings();
 }
 
 }  // namespace clio::compose

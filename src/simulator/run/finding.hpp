@@ -108,5 +108,8 @@ inline constexpr const char* kSurveyUnanswered = "survey-unanswered";
 inline constexpr const char* kNoSnapshot = "no-snapshot";
 /// The code of the warning that a server wrote a file outside its directory.
 inline constexpr const char* kDataOutside = "data-outside";
+/// The codes of warnings that the faults have missed data or traffic. A run with one of them can fail, but cannot pass.
+inline constexpr const char *kDataBeyondFaults = "data-beyond-faults", *kBypassedProxy = "bypassed-proxy";
+[[nodiscard]] inline bool forbids_pass(std::string_view code) { return code == kDataBeyondFaults || code == kBypassedProxy; }
 
 }  // namespace clio::run

@@ -25,6 +25,7 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
+#include "src/simulator/run/finding.hpp"
 #include "src/simulator/runtime/client_process.hpp"
 #include "src/simulator/runtime/process_tree.hpp"
 #include "src/simulator/runtime/reserved_ports.hpp"
@@ -163,12 +164,13 @@ class RealProcess : public std::enable_shared_from_this<RealProcess> {
 
 Warning bypass_warning(const std::optional<std::string>& port, const std::string& from, const std::string& other) {
   const std::string prefix = !port ? "NAME_" : port->empty() ? "" : *port + "_";
-  return {"bypassed-proxy", from + " connects directly to " +
-                                (port ? other + "'s own {" + prefix + "port}" : "a port of " + other + " that Clio does not know") +
-                                ". That traffic bypasses Clio's proxy, so partitions and delays do not affect it. " +
-                                (port ? "" : "Choose a NAME for the port, and list it under \"ports\" in the server file. ") +
-                                "For the address that a node advertises to others, use {advertised_" + prefix + "address} or {advertised_" +
-                                prefix + "port}. If the server cannot advertise a different address, use --runtime sim"};
+  return {run::kBypassedProxy, from + " connects directly to " +
+                                   (port ? other + "'s own {" + prefix + "port}" : "a port of " + other + " that Clio does not know") +
+                                   ". That traffic bypasses Clio's proxy, so partitions and delays do not affect it. " +
+                                   (port ? "" : "Choose a NAME for the port, and list it under \"ports\" in the server file. ") +
+                                   "For the address that a node advertises to others, use {advertised_" + prefix +
+                                   "address} or {advertised_" + prefix +
+                                   "port}. If the server cannot advertise a different address, use --runtime sim"};
 }
 
 class RealRuntime final : public Runtime {

@@ -313,7 +313,7 @@ class SimulatedRuntime final : public Runtime {
       action();
     } catch (const tracer::Error& error) {
       if (stopped_ || StopOnSignal::asked()) return;
-      stopped_ = error.what() + way_out_;
+      stopped_ = error.what() + (dynamic_cast<const tracer::WrongSetup*>(&error) == nullptr ? way_out_ : "");
       reached_own_limit_ = dynamic_cast<const tracer::LimitReached*>(&error) != nullptr;
     }
   }

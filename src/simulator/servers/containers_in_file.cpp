@@ -1,6 +1,8 @@
 // Tested by tests/simulator/images/compose_test.py.
 #include "src/simulator/servers/containers_in_file.hpp"
 
+#include <arpa/inet.h>
+
 #include <algorithm>
 #include <array>
 
@@ -11,6 +13,8 @@ namespace {
 
 using Exits = NodeContainer::Exits;
 using Condition = NodeContainer::Condition;
+using Restart = NodeContainer::Restart;
+using MountType = tracer::Mount::Type;
 
 /// Returns the objects of an array; a missing field is an empty array.
 std::vector<Members> objects_in(Members& owner, const std::string& field) {
@@ -34,13 +38,32 @@ std::optional<NodeContainer::Words> words_in(Members& container, const std::stri
 std::vector<tracer::Mount> mounts_in(Members& container) {
   std::vector<tracer::Mount> mounts;
   for (Members& mount : objects_in(container, "mounts")) {
-    mounts.push_back({mount.text("source"), mount.required_text("target")});
+    mounts.push_back({mount.text("source"), mount.required_text("target"),
+                      mount.choice("type", std::array{MountType::copy, MountType::empty, MountType::tmpfs}, std::optional(MountType::copy)),
+                      mount.truth("read_only", false)});
     std::string& target = mounts.back().target;
     if (!target.starts_with('/')) expected(mount.path("target"), target, "an absolute path");
     target.erase(std::max<std::size_t>(1, target.find_last_not_of('/') + 1));
     mount.nothing_else();
   }
   return mounts;
+}
+
+tracer::Attachment attachment_in(Members& container) {
+  const NodeContainer::Words networks = container.texts("networks");
+  tracer::Attachment attachment{.networks = {networks.begin(), networks.end()}};
+  for (const std::string& text : container.texts("ip_addresses")) {
+    in_addr address{};
+    if (inet_pton(AF_INET, text.c_str(), &address) != 1) expected("an entry of " + container.path("ip_addresses"), text, "an IPv4 address");
+    attachment.addresses.push_back(ntohl(address.s_addr));
+  }
+  for (const std::string& text : container.texts("extra_hosts")) {
+    static const Regex kExtraHost(R"(^([\w.-]+)[=:]\[?([0-9a-fA-F.:]+)\]?$)");
+    const std::vector<Regex::Match> parts = kExtraHost.matches_in(text);
+    if (parts.empty()) expected("an entry of " + container.path("extra_hosts"), text, "NAME=ADDRESS");
+    attachment.extra_hosts.emplace_back(parts[0][1], parts[0][2]);
+  }
+  return attachment;
 }
 
 std::map<std::size_t, Condition> dependencies_in(Members& container, const run::Cluster& cluster) {
@@ -52,31 +75,40 @@ std::map<std::size_t, Condition> dependencies_in(Members& container, const run::
   for (const auto& [name, value] : given->items()) {
     const auto node = std::ranges::find(nodes, name);
     if (node == nodes.end()) expected("a name in " + container.path("depends_on"), name, "one of the nodes " + joined(nodes, ", "));
-    if (!value.is_string()) expected(conditions.path(name), value, "started, healthy or completed");
+    if (!value.is_string()) expected(conditions.path(name), value, "started, healthy, checked or completed");
     const nlohmann::ordered_json alone{{name, value}};  // Members would confuse names that differ only in their separators
     dependencies[static_cast<std::size_t>(node - nodes.begin())] =
-        Members(alone, container.path("depends_on")).choice(name, std::array{Condition::started, Condition::healthy, Condition::completed});
+        Members(alone, container.path("depends_on"))
+            .choice(name, std::array{Condition::started, Condition::healthy, Condition::checked, Condition::completed});
   }
   return dependencies;
 }
 
 NodeContainer container_in(Members fields, const std::string& image_of_role, const run::Cluster& cluster) {
-  constexpr int kPortMax = 65'535;
+  constexpr int kPortMax = 65'535, kDayMs = 86'400'000;
   (void)fields.find("name");
-  NodeContainer container{.image_name = fields.find("image") == nullptr ? image_of_role : fields.required_text("image"),
-                          .entrypoint = words_in(fields, "entrypoint"),
-                          .command = words_in(fields, "command"),
-                          .environment = environment_in(fields),
-                          .user = fields.text("user"),
-                          .directory = fields.text("working_dir"),
-                          .hostname = fields.text("hostname"),
-                          .aliases = fields.texts("aliases"),
-                          .mounts = mounts_in(fields),
-                          .port = static_cast<std::uint16_t>(fields.number("port", 1, kPortMax, 0)),
-                          .healthcheck = fields.texts("healthcheck"),
-                          .depends_on = dependencies_in(fields, cluster),
-                          .exits = fields.choice("exits", std::array{Exits::never, Exits::maybe, Exits::once}, std::optional(Exits::never)),
-                          .retries_start = fields.truth("retries_start", false)};
+  NodeContainer container{
+      .image_name = fields.find("image") == nullptr ? image_of_role : fields.required_text("image"),
+      .entrypoint = words_in(fields, "entrypoint"),
+      .command = words_in(fields, "command"),
+      .environment = environment_in(fields),
+      .user = fields.text("user"),
+      .directory = fields.text("working_dir"),
+      .hostname = fields.text("hostname"),
+      .stop_signal = fields.text("stop_signal"),
+      .aliases = fields.texts("aliases"),
+      .unset = fields.texts("unset"),
+      .mounts = mounts_in(fields),
+      .is_read_only = fields.truth("read_only", false),
+      .keeps_input_open = fields.truth("stdin_open", false),
+      .attachment = attachment_in(fields),
+      .port = static_cast<std::uint16_t>(fields.number("port", 1, kPortMax, 0)),
+      .healthcheck = fields.texts("healthcheck"),
+      .depends_on = dependencies_in(fields, cluster),
+      .exits = fields.choice("exits", std::array{Exits::never, Exits::maybe, Exits::once}, std::optional(Exits::never)),
+      .retries_start = fields.truth("retries_start", false),
+      .restart = fields.choice("restart", std::array{Restart::no, Restart::on_failure, Restart::always}, std::optional(Restart::no))};
+  container.stop.timeout = run::kMillisecond * fields.number("stop_timeout_ms", 0, kDayMs, container.stop.timeout / run::kMillisecond);
   fields.nothing_else();
   if (!container.hostname.empty()) expect_host_name(container.hostname, fields.path("hostname"));
   for (const std::string& alias : container.aliases) expect_host_name(alias, "an entry of " + fields.path("aliases"));
@@ -86,7 +118,11 @@ NodeContainer container_in(Members fields, const std::string& image_of_role, con
 }  // namespace
 
 const char* name_of(Exits exits) { return std::array{"never", "maybe", "once"}.at(static_cast<std::size_t>(exits)); }
-const char* name_of(Condition condition) { return std::array{"started", "healthy", "completed"}.at(static_cast<std::size_t>(condition)); }
+const char* name_of(Condition condition) {
+  return std::array{"started", "healthy", "checked", "completed"}.at(static_cast<std::size_t>(condition));
+}
+const char* name_of(Restart restart) { return std::array{"no", "on-failure", "always"}.at(static_cast<std::size_t>(restart)); }
+const char* tracer::name_of(Mount::Type type) { return std::array{"copy", "empty", "tmpfs"}.at(static_cast<std::size_t>(type)); }
 
 Launch::Texts environment_in(Members& owner) {
   Launch::Texts environment;

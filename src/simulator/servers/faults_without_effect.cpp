@@ -19,7 +19,7 @@ bool is_tuned_in_vain(const run::FaultType& type, const run::Faults& faults) {
 
 }  // namespace
 
-std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has_data, const std::string& in_tmp) {
+std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has_data) {
   std::vector<Warning> found;
   if (config.schedule) {
     for (const run::Fault& fault : *config.schedule) {
@@ -30,14 +30,9 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
     return found;
   }
   const run::Faults& faults = config.faults;
-  has_data = has_data && in_tmp.empty();
   const Warning no_data{"no-data",
-                        in_tmp.empty()
-                            ? "no server stores a file in its {folder}, so the \"disk\" and \"replace\" faults have no data to destroy. "
-                              "If the store is meant to lose its data in a crash, set the faults to \"swarm,-crash\""
-                            : "a server stores more data in /tmp (for example, " + in_tmp +
-                                  ") than in its {folder}. The \"disk\" and \"replace\" faults do not affect /tmp, "
-                                  "so make the server store its data in {folder}"};
+                        "no server stores a file in its {folder}, so the \"disk\" and \"replace\" faults have no data to destroy. "
+                        "If the store is meant to lose its data in a crash, set the faults to \"swarm,-crash\""};
   if (faults.preempts == 0 && faults.threads_for > 0)
     found.push_back(
         {"fault-not-enabled", "the parameter \"threads_for\" has no effect without the \"threads\" fault; add \"threads\" to the faults"});

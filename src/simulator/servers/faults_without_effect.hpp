@@ -9,8 +9,7 @@ namespace clio {
 
 /// Returns warnings about fault settings that have no effect, such as a disk fault when no server stores data. A scenario with an explicit
 /// schedule is checked only for faults that extend past Scenario::duration.
-/// `has_data` is true if any node has written a file in its directory. `in_tmp` names a file if a node keeps most of its data in /tmp,
-/// which faults do not affect (see data_in_tmp()).
-[[nodiscard]] std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has_data, const std::string& in_tmp = {});
+/// `has_data` is true if any node has written a file in its directory.
+[[nodiscard]] std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has_data);
 
 }  // namespace clio

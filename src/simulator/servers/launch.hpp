@@ -87,6 +87,7 @@ struct Launch {
   /// A command that succeeds once all servers are ready; if it is empty, Clio waits until every node listens on its port.
   std::string ready = {};
   std::string client = {};
+  std::optional<std::size_t> image_of_client = {};  ///< the node in whose image the clients run
   std::vector<OwnFault> faults = {};
   std::vector<Choice> choices = {};
   std::vector<std::string> fail_on = {};  ///< a log line that matches one of these fails the run; see LinePatterns

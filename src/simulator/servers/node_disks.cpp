@@ -46,20 +46,20 @@ std::string files_json(std::vector<tracer::FileWithLoss> files, std::size_t most
   return files.empty() ? "" : "[" + joined(files, ",", object) + "]";
 }
 
+}  // namespace
+
 bool is_memory_fault(const run::Ending& how) {
   const int signal = how.signal();
   return signal == SIGSEGV || signal == SIGBUS || signal == SIGILL || signal == SIGTRAP || signal == SIGFPE;
 }
-
-}  // namespace
 
 void NodeDisks::empty_shared_memory(std::size_t node) {
   if (machines_ != nullptr) machines_->empty_shared_memory(host_of_node(node));
 }
 
 void NodeDisks::adopt_files(std::size_t node) {
-  empty_shared_memory(node);
   if (machines_ != nullptr) machines_->adopt_files(host_of_node(node));
+  empty_shared_memory(node);
   if (node < nodes_.size()) nodes_[node].damaged = nodes_[node].awaits_repair = false;
 }
 

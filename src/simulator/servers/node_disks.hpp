@@ -12,6 +12,9 @@
 
 namespace clio {
 
+/// True for a crash such as a segmentation fault. Neither a broken disk nor a restart policy excuses it.
+[[nodiscard]] bool is_memory_fault(const run::Ending& how);
+
 /// Injects power failures and disk faults into servers, and decides whether a disk fault justifies a server's exit.
 class NodeDisks {
  public:

@@ -25,6 +25,19 @@ std::string advice_on_early_end(const ServerNode& node, const run::Ending& how, 
   return "";
 }
 
+/// True if the end of a program that was allowed to exit is a crash. Dying of its own stop signal is not one, even with a traceback.
+bool crashed_on_exit(const ServerNode& node, ServerProcess& process, const run::Ending& how, run::Time now) {
+  const int signal = node.stop_rule().signal;
+  if (node.stopping && signal != SIGTERM && how.signal() == signal) return false;
+  return process.log.last_words().is_crash(how, node.stopping.value_or(0), now);
+}
+
+/// A service often exits at the start because another one is not up yet.
+bool may_retry_start(const NodeContainer& container, const run::Ending& how) {
+  const bool has_policy = container.restart != NodeContainer::Restart::no && !how.has_status(0);
+  return (container.retries_start || has_policy) && !is_memory_fault(how);
+}
+
 }  // namespace
 
 NodeProcesses::NodeProcesses(Runtime& runtime, const Launch& launch, const run::Scenario& config, const std::filesystem::path& folder,
@@ -134,7 +147,7 @@ void NodeProcesses::run_process(Node& node, Process& process) {
        .in_container = std::move(start.in_container)});
   if (!program) return ended(node, process, run::Ending::lost("could not be started (" + program.error() + ")"));
   process.program = std::move(program).value();
-  process.program->close_input();
+  if (node.container == nullptr || !node.container->keeps_input_open) process.program->close_input();
 }
 
 /// A process has ended by itself.
@@ -144,10 +157,10 @@ void NodeProcesses::ended(Node& node, Process& process, const run::Ending& how) 
   process.log.mark(how.text() + events_.at_time());
   assertions_.look();
   const bool was_asked = node.stopping.has_value();
-  const run::Time since = node.stopping.value_or(0);
+  const bool has_crashed = crashed_on_exit(node, process, how, runtime_.now());
   if (!node.runs_any()) node.stopping.reset();
   const bool may_exit = was_asked || (!process.is_setup && changes_.members.may_be_out(run::node_at(node.number)));
-  if (may_exit && !process.log.last_words().is_crash(how, since, runtime_.now()))
+  if (may_exit && !has_crashed)
     return ended_as_it_may(node, process.title + " " + (how.kind == run::Ending::Kind::killed ? "terminated" : how.text()), was_asked);
   if (process.is_setup && how.has_status(0)) {
     program.reset();
@@ -155,12 +168,14 @@ void NodeProcesses::ended(Node& node, Process& process, const run::Ending& how) 
     node.set_up = true;
     return run_node(node);
   }
+  const bool always_restarts = node.container != nullptr && node.container->restart == NodeContainer::Restart::always;
+  if (always_restarts && how.has_status(0) && !(has_crashed && started_)) return restart_by_policy(node, process);
   if (node.container != nullptr && node.container->exits != NodeContainer::Exits::never && how.has_status(0)) {
     process.has_finished = true;
     if (started_) finished_late_.push_back(node.name);
     return tell_end(node, "the " + process.title + " has finished");
   }
-  if (!started_ && node.container != nullptr && node.container->retries_start && program)
+  if (!started_ && node.container != nullptr && may_retry_start(*node.container, how) && program)
     return events_.at(runtime_.now() + run::kSecond, [this, &node] { run_node(node); });
   const std::string last_lines = runtime_.with_real_paths(process.log.lines_of(process.log.last_words().reason(how, runtime_.now())));
   if (!started_) {
@@ -185,17 +200,29 @@ void NodeProcesses::ended(Node& node, Process& process, const run::Ending& how) 
 
 /// A crash during a shutdown counts even if workers or threads keep the command alive.
 void NodeProcesses::end_if_crashed(Node& node, Process& process, const run::Ending& how) {
-  if (!node.stopping || !process.program || !process.log.last_words().is_crash(how, *node.stopping, runtime_.now())) return;
+  if (!node.stopping || !process.program || !crashed_on_exit(node, process, how, runtime_.now())) return;
   process.program->kill();
   ended(node, process, how);
 }
 
-/// After SIGTERM, or while the node is not certainly a member.
+/// A job that keeps finishing is restarted less and less often, as under Docker. The test does not wait for it meanwhile.
+void NodeProcesses::restart_by_policy(Node& node, Process& process) {
+  constexpr run::Time kDelayMax = 60 * run::kSecond;
+  process.has_finished = node.container->exits != NodeContainer::Exits::never;
+  process.restart_delay = process.has_finished ? std::clamp(2 * process.restart_delay, run::kSecond, kDelayMax) : kRestartAfter;
+  tell_end(node, "the " + process.title + " exited with status 0, and its policy restarts it");
+  events_.at(runtime_.now() + process.restart_delay, [this, &node, &process] {
+    process.has_finished = false;
+    run_node(node);
+  });
+}
+
+/// After its stop signal, or while the node is not certainly a member.
 void NodeProcesses::ended_as_it_may(Node& node, const std::string& what, bool was_asked) {
   const run::Node which = run::node_at(node.number);
   node.has_left = !was_asked && changes_.members.is_out(which);
   tell_end(node, "the " + what +
-                     (was_asked       ? " after SIGTERM"
+                     (was_asked       ? " after " + node.stop_rule().signal_name
                       : node.has_left ? " while it was not a member"
                                       : " while the outcome of its membership change was unknown"));
   const run::Time rest = changes_.members.is_being_added(which) ? run::kSecond : kDoubtfulRestartAfter;
@@ -248,13 +275,14 @@ void NodeProcesses::stop(run::Node which, const run::Fault& fault) {
   if (node.stopping || !node.runs_any()) return;
   node.stopping = runtime_.now();
   for (Process& process : node.processes) {
-    if (process.program) process.log.mark("SIGTERM" + events_.at_time()), process.program->ask_to_end();
+    if (process.program) process.log.mark(node.stop_rule().signal_name + events_.at_time()), process.program->ask_to_end();
   }
-  events_.at(runtime_.now() + kStoppingMax, [this, &node, since = node.stopping] {
+  events_.at(runtime_.now() + node.stop_rule().timeout, [this, &node, since = node.stopping] {
     if (node.stopping != since) return;
     for (Process& process : node.processes) end_if_crashed(node, process, {.kind = run::Ending::Kind::stopped});
     if (!node.stopping) return;
-    const std::string what = "had not ended " + milliseconds_text(kStoppingMax) + " after SIGTERM, and was killed";
+    const std::string what =
+        "had not ended " + milliseconds_text(node.stop_rule().timeout) + " after " + node.stop_rule().signal_name + ", and was killed";
     had_slow_stop_ = true;
     node.kill(what);
     tell_end(node, node.name + " " + what);

@@ -73,7 +73,6 @@ class NodeProcesses {
   static constexpr run::Time kRestartAfter = 200 * run::kMillisecond;   // the delay before a restart after an unexpected exit
   static constexpr std::size_t kQuickRestarts = 5;                      // with more exits in a row than this, the delay is 1 s
   static constexpr run::Time kDoubtfulRestartAfter = 5 * run::kSecond;  // the restart delay for a node that might not be a cluster member
-  static constexpr run::Time kStoppingMax = 10 * run::kSecond;          // the time allowed for a graceful shutdown after SIGTERM
   static constexpr run::Time kEndingMax = 2 * run::kSecond;             // the time allowed for shutdown at the end of a real-time run
 
   void watch_log(const Node& node, Process& process);
@@ -81,6 +80,7 @@ class NodeProcesses {
   void run_process(Node& node, Process& process);
   void ended(Node& node, Process& process, const run::Ending& how);
   void end_if_crashed(Node& node, Process& process, const run::Ending& how);
+  void restart_by_policy(Node& node, Process& process);
   void ended_as_it_may(Node& node, const std::string& what, bool was_asked);
   void child_crashed(const Node& node, Process& process, const run::Ending& how);
   void strike(Node& node);

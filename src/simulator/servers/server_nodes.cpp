@@ -3,8 +3,6 @@
 
 #include <algorithm>
 #include <fstream>
-#include <numeric>
-#include <set>
 #include <utility>
 #include <vector>
 
@@ -39,20 +37,16 @@ Launch::Texts environment_of_node(const Launch& launch, std::size_t node, const 
   return environment;
 }
 
-using Sizes = std::set<std::pair<std::uintmax_t, std::string>>;  // of files, with their paths
-
-/// The regular files below `folder`, without those that Clio writes for the node, unless they have grown.
-Sizes written_files(const ServerNode& node, const std::filesystem::path& folder) {
-  Sizes files;
+/// True if the node's directory has a regular file. Those that Clio writes for the node count only if they have grown.
+bool has_written_file(const ServerNode& node) {
   std::error_code unknown;
-  for (std::filesystem::recursive_directory_iterator entry(folder, unknown), end; entry != end; entry.increment(unknown)) {
-    const std::string name = entry->path().lexically_relative(folder).string();
+  for (std::filesystem::recursive_directory_iterator entry(node.folder, unknown), end; entry != end; entry.increment(unknown)) {
     if (!std::filesystem::is_regular_file(entry->symlink_status(unknown))) continue;
-    const auto given = std::ranges::find(node.files, name, &Launch::Texts::value_type::first);
-    const std::uintmax_t size = entry->file_size(unknown);
-    if (given == node.files.end() || size > node.fill(given->second).size()) files.emplace(size, name);
+    const auto given =
+        std::ranges::find(node.files, entry->path().lexically_relative(node.folder).string(), &Launch::Texts::value_type::first);
+    if (given == node.files.end() || entry->file_size(unknown) > node.fill(given->second).size()) return true;
   }
-  return files;
+  return false;
 }
 
 /// Lets relative paths to programs and configuration files work in a node's folder. A directory without files is probably meant for
@@ -72,11 +66,11 @@ void link_working_directory(const std::filesystem::path& folder) {
   }
 }
 
-/// Combines the entrypoint and the command as Docker does: a container's own entrypoint disables the image's command.
+/// Combines the entrypoint and the command as Docker does: a container's own entrypoint disables the image's command, unless it is empty.
 NodeContainer::Words own_arguments(const ServerNode& node) {
   const NodeContainer& container = *node.container;
   NodeContainer::Words words = container.entrypoint ? node.fill_each(*container.entrypoint) : container.image.entrypoint;
-  NodeContainer::Words rest = container.entrypoint ? NodeContainer::Words() : container.image.command;
+  NodeContainer::Words rest = container.entrypoint && !words.empty() ? NodeContainer::Words() : container.image.command;
   if (container.command) rest = node.fill_each(*container.command);
   words.insert(words.end(), rest.begin(), rest.end());
   return words;
@@ -127,7 +121,9 @@ Runtime::Command ServerNode::in_container(const NodeContainer::Words& words) con
                            .node = number,
                            .in_container = {.arguments = words,
                                             .user = container->user.empty() ? image.user : container->user,
-                                            .directory = container->directory.empty() ? image.directory : container->directory}};
+                                            .directory = container->directory.empty() ? image.directory : container->directory,
+                                            .stop_signal = container->stop.signal}};
+  std::erase_if(command.environment, [&](const auto& variable) { return std::ranges::count(container->unset, variable.first) > 0; });
   for (const auto& [variable, value] : environment) command.environment.emplace_back(variable, fill(value));
   return command;
 }
@@ -148,20 +144,7 @@ bool all_run(const std::deque<ServerNode>& nodes) {
   });
 }
 
-bool have_data(const std::deque<ServerNode>& nodes) {
-  return std::ranges::any_of(nodes, [](const ServerNode& node) { return !written_files(node, node.folder).empty(); });
-}
-
-std::string data_in_tmp(const std::deque<ServerNode>& nodes, tracer::Machines& machines) {
-  const auto bytes = [](const Sizes& files) {
-    return std::accumulate(files.begin(), files.end(), std::uintmax_t{0}, [](auto sum, const auto& file) { return sum + file.first; });
-  };
-  for (const ServerNode& node : nodes) {
-    const Sizes temporary = written_files(node, machines.temporary_folder(static_cast<tracer::HostId>(node.number)));
-    if (bytes(temporary) > bytes(written_files(node, node.folder))) return "/tmp/" + temporary.rbegin()->second + " of " + node.name;
-  }
-  return "";
-}
+bool have_data(const std::deque<ServerNode>& nodes) { return std::ranges::any_of(nodes, has_written_file); }
 
 std::optional<Warning> data_outside(const std::deque<ServerNode>& nodes, tracer::Machines& machines) {
   for (const ServerNode& node : nodes) {

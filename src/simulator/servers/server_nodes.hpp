@@ -21,7 +21,8 @@ struct ServerProcess {
   std::string join_command = {};
   ServerLog log;
   bool is_setup = false, fenced = false;
-  bool has_finished = false;                       ///< it has exited with status 0, as its NodeContainer allows, and is not restarted
+  bool has_finished = false;                       ///< it has exited with status 0, as its NodeContainer allows
+  run::Time restart_delay = 0;                     ///< the latest wait before its restart policy restarted it
   std::unique_ptr<Runtime::Program> program = {};  ///< null while the process is not running
 };
 
@@ -39,11 +40,12 @@ struct ServerNode {
   bool runs_in_folder = false;                               ///< true if the node's commands use `folder` as their working directory
   bool traced_as_running = true;
   bool has_left = false;              ///< true if the node exited while it was not a cluster member; it stays down until it is added again
-  std::optional<run::Time> stopping;  ///< when its processes were sent SIGTERM
+  std::optional<run::Time> stopping;  ///< when its processes were sent their stop signal
   const run::Fault* aimed = nullptr;  ///< a crash fault that is waiting for the node to sync its disk
   const run::Fault* stall = nullptr;  ///< a stall fault that will slow down the node's next disk sync
 
   [[nodiscard]] bool runs_any() const;
+  [[nodiscard]] StopRule stop_rule() const { return container == nullptr ? StopRule() : container->stop; }
   [[nodiscard]] NodeContainer::Words fill_each(NodeContainer::Words words) const;
   /// Returns the command that starts the process now. `has_returned` means that the node's data was erased so that the node could join the
   /// cluster again.
@@ -59,9 +61,6 @@ struct ServerNode {
 [[nodiscard]] bool all_run(const std::deque<ServerNode>& nodes);
 /// True if any node has a file in its directory, other than those that Clio put there.
 [[nodiscard]] bool have_data(const std::deque<ServerNode>& nodes);
-/// Finds a node that stores more data in its /tmp than in its data directory. Returns that node's largest file in /tmp, such as "/tmp/log
-/// of n0", or an empty string if there is no such node.
-[[nodiscard]] std::string data_in_tmp(const std::deque<ServerNode>& nodes, tracer::Machines& machines);
 /// Warns about a file that a node has written outside its directory, because such a file is shared by all nodes and all runs.
 [[nodiscard]] std::optional<Warning> data_outside(const std::deque<ServerNode>& nodes, tracer::Machines& machines);
 /// Adds a warning to Runtime::remarks() if a running process made unsupported system calls, which may explain why it is not ready.

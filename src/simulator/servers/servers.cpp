@@ -103,6 +103,13 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     return filled_in(launch_.client, launch_, runtime_, view_of_client(launch_, session));
   }
 
+  void prepare_client(Runtime::Command& client) override {
+    if (!launch_.image_of_client) return;
+    Runtime::Command in_image = nodes_[*launch_.image_of_client].in_container({"/bin/sh", "-c", client.line});
+    client.environment.insert(client.environment.begin(), in_image.environment.begin(), in_image.environment.end());
+    client.in_container = std::move(in_image.in_container);
+  }
+
   void begin() override {
     events_.begin();
     network_.set_dormant(false);
@@ -244,11 +251,13 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     }
     if (!result.unavailable.empty()) remark_on_refusals(nodes_);
     result.remarks.insert(result.remarks.end(), remarks_.begin(), remarks_.end());
-    if (const auto outside = runtime_.machines() != nullptr ? data_outside(nodes_, *runtime_.machines()) : std::nullopt)
-      result.remarks.push_back(*outside);
+    if (tracer::Machines* const machines = runtime_.machines()) {
+      if (std::string text = machines->data_beyond_faults(); !text.empty())
+        result.remarks.push_back({run::kDataBeyondFaults, std::move(text)});
+      if (const std::optional<Warning> outside = data_outside(nodes_, *machines)) result.remarks.push_back(*outside);
+    }
     if (healed_at_) {
-      const std::string in_tmp = runtime_.machines() != nullptr ? data_in_tmp(nodes_, *runtime_.machines()) : "";
-      for (Warning& remark : faults_without_effect(config_, have_data(nodes_), in_tmp)) result.remarks.push_back(std::move(remark));
+      for (Warning& remark : faults_without_effect(config_, have_data(nodes_))) result.remarks.push_back(std::move(remark));
     }
     if (processes_.has_excused())
       result.remarks.push_back({"stopped-by-disk", "a server exited because of an injected disk fault; this does not count as a failure"});

@@ -7,11 +7,11 @@
 #include <string>
 
 #include "src/simulator/run/scenario.hpp"
+#include "src/simulator/runtime/runtime.hpp"
 #include "src/simulator/servers/launch.hpp"
 
 namespace clio {
 
-class Runtime;
 struct ClientRunHooks;
 struct ClientRunResult;
 
@@ -27,6 +27,8 @@ class Servers {
   /// Starts the servers and runs the runtime until they are ready. On failure, returns the reason, the last lines of output, and advice.
   [[nodiscard]] virtual std::optional<std::string> start() = 0;
   [[nodiscard]] virtual std::string client_command(std::size_t session) = 0;
+  /// Moves the command into an image if Launch::image_of_client says so.
+  virtual void prepare_client(Runtime::Command& client) = 0;
   /// Call this when the history begins. Starts injecting the scheduled faults.
   virtual void begin() = 0;
   /// Reloads the scenario's fault schedule. Precondition: only the future part of the schedule has changed.

@@ -20,6 +20,7 @@ bool StartOrder::is_met(std::size_t node, NodeContainer::Condition condition) co
   switch (condition) {
     case NodeContainer::Condition::started: return nodes_[node].state != State::waiting;
     case NodeContainer::Condition::healthy: return nodes_[node].state == State::healthy;
+    case NodeContainer::Condition::checked: return nodes_[node].state == State::healthy || nodes_[node].state == State::unchecked;
     case NodeContainer::Condition::completed: return servers_[node].processes.back().has_finished;
   }
   return false;

@@ -15,6 +15,7 @@
 #include "src/simulator/run/finding.hpp"
 #include "src/simulator/runtime/capture.hpp"
 #include "src/simulator/runtime/visit.hpp"
+#include "src/simulator/servers/client_image.hpp"
 #include "src/simulator/servers/final_checks.hpp"
 #include "src/simulator/servers/node_images.hpp"
 #include "src/simulator/servers/placeholders.hpp"
@@ -93,8 +94,9 @@ Result<Launch, std::string> with_built_in_client(Launch launch, const ServersToR
   const std::string given = api_of(run).addresses, addresses = given.empty() ? launch.addresses : given;
   if (addresses.empty() && run.compose.is_used())
     return Unexpected<std::string>("no service publishes a TCP port; pass --addresses SERVICE:PORT,... to say where to send requests");
-  launch.client = "exec " + shell_quoted(platform::own_program().string()) + " client --addresses " +
-                  shell_quoted(addresses.empty() ? "{addresses}" : addresses);
+  launch.image_of_client = node_with_client_program(launch, api_of(run), addresses);
+  const std::string clio = launch.image_of_client ? clio_for_image().command : shell_quoted(platform::own_program().string());
+  launch.client = "exec " + clio + " client --addresses " + shell_quoted(addresses.empty() ? "{addresses}" : addresses);
   const std::string commands = run.server + run.first_server;
   const bool names_port = commands.find("{port") != std::string::npos || commands.find("{address") != std::string::npos;
   if (!run.server.empty() && !names_port) launch.ports_of_client = ports_in(addresses);
@@ -184,6 +186,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   hooks.cut_minority = [&servers] { return servers->cut_minority(); };
   hooks.homes_of = [&launch](std::size_t session) { return launch.homes_of(session); };
   hooks.command_of = [&servers](std::size_t session) { return servers->client_command(session); };
+  hooks.prepare = std::bind_front(&Servers::prepare_client, servers.get());
   hooks.reads_all_keys = run.runtime == RuntimeKind::sim;
   if (run.at_moment) {
     hooks.at_moment = [&](std::optional<run::Time> now) {
@@ -275,11 +278,13 @@ Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& c
   CommandBesideServers done;
   std::optional<run::Ending> ending;
   if (!failure) {
-    const auto program = runtime->start({.name = "client",
-                                         .line = servers->client_command(0) + " " + arguments,
-                                         .environment = {{api::kApiVariable, run.servers.api}},
-                                         .output = [&](std::string_view bytes) { done.output += bytes; },
-                                         .ended = [&](const run::Ending& how) { ending = how; }});
+    Runtime::Command client{.name = "client",
+                            .line = servers->client_command(0) + " " + arguments,
+                            .environment = {{api::kApiVariable, run.servers.api}},
+                            .output = [&](std::string_view bytes) { done.output += bytes; },
+                            .ended = [&](const run::Ending& how) { ending = how; }};
+    servers->prepare_client(client);
+    const auto program = runtime->start(std::move(client));
     // The simulator's limit on messages is per operation. The client's operations are not visible here, so each second counts as one.
     run::Time next = 0;
     const auto has_ended = [&] {

@@ -64,6 +64,10 @@ Kernel::Kernel(Options options)
     remarks_.emplace_back(
         "this kernel cannot intercept reads of the processor's cycle counter, so programs that read it may not be deterministic; "
         "use Linux 6.12 or later");
+  if (!options_.containers.empty() && landlock_version() < 3)
+    remarks_.emplace_back(
+        "Landlock is disabled here, or older than in Linux 6.2, so only Clio's translation of paths keeps the programs in images from "
+        "changing your files");
   if (!Spawner::fixes_addresses()) {
     remarks_.emplace_back(
         "address randomization cannot be disabled here, so runs may not be reproducible; a container needs --security-opt "
@@ -203,7 +207,9 @@ FirstProcess Kernel::first_process_of(const Command& command) {
       {"LSAN_OPTIONS", "detect_leaks=0"},                   // LeakSanitizer would have to trace the program itself
       {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},  // without RDRAND and RDSEED
   };
-  const bool has_image = options_.containers.contains(command.host);
+  const bool has_own_image = options_.containers.contains(command.host);
+  const bool has_image = has_own_image || !command.in_container.arguments.empty();
+  files_->use_client_image(command.host, has_image && !has_own_image);
   variables.merge(has_image ? Variables{{"HOSTNAME", own_host_name(command.host)}} : inherited_environment(command));
   for (const auto& [name, value] : command.environment) variables[name] = value;
   if (command.has_traps && options_.cores < 3) variables.emplace("GOMAXPROCS", "3");
@@ -317,6 +323,17 @@ void Kernel::set_paused(HostId id, bool paused) {
   for (const Process* process : processes_.of(host(id))) {
     for (const std::unique_ptr<Thread>& thread : process->threads) scheduler_.reconsider(*thread);
   }
+}
+
+void Kernel::go_silent(HostId id) {
+  network_->set_silent(id, true);
+  files_->outside_data().spare(id);
+  if (options_.tracks_syncs) files_->before_power_failure(id, processes_.of(host(id)));
+}
+
+void Kernel::sync_disk(HostId id) {
+  files_->outside_data().synced(id);
+  on_disk(id, &Disk::end_sync_of_all, UINT64_MAX);
 }
 
 void Kernel::during_sync(HostId id, std::function<void()> then) {

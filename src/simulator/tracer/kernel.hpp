@@ -41,19 +41,19 @@ class Kernel final : public Simulator {
   void set_paused(HostId id, bool paused) override;
   void set_drift(HostId id, std::int64_t parts_per_million) override { host(id).drift_ppm = parts_per_million; }
   void set_clock_offset(HostId id, Nanos offset) override;
-  void go_silent(HostId id) override { network_->set_silent(id, true); }
+  void go_silent(HostId id) override;
   void lose_in_flight(HostId from, HostId to) override { network_->lose_in_flight(from, to); }
   Aftermath forget_unsynced(HostId id, Outage outage) override { return on_disk(id, &Disk::forget_unsynced, outage); }
   void during_sync(HostId id, std::function<void()> then) override;
-  void sync_disk(HostId id) override { on_disk(id, &Disk::end_sync_of_all, UINT64_MAX); }
+  void sync_disk(HostId id) override;
   std::uint64_t set_disk_trouble(HostId id, DiskTrouble trouble) override { return files_->disk_of(id).set_trouble(trouble); }
   std::string corrupt_file(HostId id, bool whole_sector) override { return on_disk(id, &Disk::corrupt, whole_sector); }
   bool is_damaged(HostId id) override { return on_disk(id, &Disk::is_damaged); }
   void repair_files(HostId id) override { on_disk(id, &Disk::repair); }
   void adopt_files(HostId id) override { files_->adopt_files(id); }
   void empty_shared_memory(HostId id) override { files_->empty_shared_memory(id); }
-  [[nodiscard]] std::string temporary_folder(HostId id) override { return has_named_hosts() ? files_->real_path(id, "/tmp") : ""; }
   [[nodiscard]] std::string file_written_outside(HostId id) override { return files_->file_written_outside(id); }
+  [[nodiscard]] std::string data_beyond_faults() override { return files_->outside_data().finding; }
   void end_setup(HostId id) override { on_disk(id, &Disk::end_setup); }
   void reset_connections(HostId id) override { network_->reset_connections(id); }
   void reset_link(HostId one, HostId other) override { network_->reset_link(one, other); }
@@ -86,6 +86,8 @@ class Kernel final : public Simulator {
   [[nodiscard]] std::string own_host_name(HostId id) const;
   /// Returns the highest HostId so far, plus one.
   [[nodiscard]] HostId host_count() const;
+  /// True if the host has sent data since its latest program started.
+  [[nodiscard]] bool has_sent(HostId id) const { return network_->has_sent(id); }
   [[nodiscard]] Files& files() { return *files_; }
   [[nodiscard]] const CallTable& calls() const { return calls_; }
   [[nodiscard]] Watchdog& watchdog() { return watchdog_; }

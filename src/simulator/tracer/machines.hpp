@@ -89,12 +89,12 @@ class Machines {
   virtual void repair_files(HostId host) = 0;
   /// Call this after you have written to the host's directory yourself. Its files are then treated as new and synced.
   virtual void adopt_files(HostId host) = 0;
-  /// Deletes the files in the host's /dev/shm. Call this while no program runs on the host.
+  /// Deletes the files in the host's /dev/shm and its tmpfs mounts. Call this while no program runs on the host.
   virtual void empty_shared_memory(HostId host) = 0;
-  /// Returns the real path of the host's own /tmp, which faults do not affect. Empty if the host has none.
-  [[nodiscard]] virtual std::string temporary_folder(HostId host) = 0;
   /// Returns the real path of a non-empty file that the host has written outside the run's directories, or "" if there is none.
   [[nodiscard]] virtual std::string file_written_outside(HostId host) = 0;
+  /// Describes the first data that a fault should have been able to destroy, but could not. Returns "" if there is none.
+  [[nodiscard]] virtual std::string data_beyond_faults() = 0;
   /// Marks the end of the host's setup. All files written so far become durable, and corrupt_file() skips them until they are written
   /// again.
   virtual void end_setup(HostId host) = 0;

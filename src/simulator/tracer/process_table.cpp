@@ -42,11 +42,12 @@ ProcessTree tree_of(const Process& process, const std::vector<Process*>& running
   std::error_code gone;
   const std::filesystem::path file = std::filesystem::read_symlink("/proc/" + std::to_string(process.real_id) + "/exe", gone);
   const Description* const input = input_of(process);
-  const bool blocks = (process.threads.front()->tracee.signal_mask() & bit_of_signal(SIGTERM)) != 0;
+  const int signal = process.program->command.in_container.stop_signal;
+  const bool blocks = (process.threads.front()->tracee.signal_mask() & bit_of_signal(signal)) != 0;
   ProcessTree tree{
       .id = process.id,
       .is_shell = is_shell(file.filename().string()),
-      .handles_sigterm = blocks || process.actions[SIGTERM].handler > Process::Action::kIgnore,
+      .handles_sigterm = blocks || process.actions[signal].handler > Process::Action::kIgnore,
       .is_filter = input != nullptr && input->type() == S_IFIFO && process.parent != nullptr && input != input_of(*process.parent)};
   for (const Process* child : running) {
     if (child->parent == &process) tree.children.push_back(tree_of(*child, running));
@@ -171,7 +172,8 @@ void ProcessTable::ask_to_end(Program& program) {
     if (process->program.get() == &program && process->parent == nullptr) add_stop_targets(tree_of(*process, all), program.asked_to_end);
   }
   for (const int id : program.asked_to_end) {
-    if (Process* const process = with_id(id)) kernel_.signals().send(*process, signal_from(0, SIGTERM, SI_USER));
+    if (Process* const process = with_id(id))
+      kernel_.signals().send(*process, signal_from(0, program.command.in_container.stop_signal, SI_USER));
   }
 }
 
@@ -198,7 +200,8 @@ bool ProcessTable::ends_program(const Process& process) {
   Program& program = *process.program;
   const bool is_stopping = !program.asked_to_end.empty();
   const bool was_asked = std::ranges::count(program.asked_to_end, process.id) > 0;
-  if (was_asked && is_usual_after_sigterm(program.stop_status)) program.stop_status = *process.status;
+  if (was_asked && is_usual_after_sigterm(program.stop_status, program.command.in_container.stop_signal))
+    program.stop_status = *process.status;
   const bool is_over =
       is_stopping ? std::ranges::count(running(), process.program, &Process::program) == 0 : process.real_id == program.group;
   if (is_over) kernel_.program_ended(program, is_stopping ? program.stop_status : *process.status);

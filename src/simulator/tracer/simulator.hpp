@@ -32,9 +32,6 @@ using ProgramId = std::uint32_t;
 /// list is empty.
 inline constexpr std::string_view kDataFolder = "/clio/data";
 
-/// The IPv4 address of a host in a run with Options::host_names: "10.0.0.1" for host 0.
-[[nodiscard]] std::string address_of(HostId host);
-
 /// A packet that travels from one host to another.
 struct Packet {
   enum class Kind : std::uint8_t { connect, accept, data, close, reset, datagram };
@@ -164,6 +161,12 @@ class LimitReached : public Error {
   using Error::Error;
 };
 
+/// Thrown when the programs are set up in a way that would make the verdict unreliable. A run in real time is no remedy.
+class WrongSetup : public Error {
+ public:
+  using Error::Error;
+};
+
 /// The deterministic simulator: the same seed, files and function calls produce the same run. Use the object only from the thread that
 /// created it. Callbacks run inside step(), between two system calls, and may call anything except step(). No simulated process outlives
 /// this object or this process.
@@ -190,7 +193,7 @@ class Simulator : public Machines, public Snapshots {
   /// Writes to the program's standard input, without a size limit. Returns false if the input no longer has a reader.
   virtual bool send(ProgramId program, std::string_view bytes) = 0;
   virtual void close_input(ProgramId program) = 0;
-  /// Begins a graceful shutdown with SIGTERM (see stop_targets.hpp). The program then runs until its last process exits.
+  /// Sends SIGTERM, or ContainerCommand::stop_signal (see stop_targets.hpp). The program then runs until its last process exits.
   virtual void ask_to_end(ProgramId program) = 0;
   /// Kills all the program's processes immediately. Its pending output is delivered first; no callback is called after this returns.
   virtual void kill(ProgramId program) = 0;

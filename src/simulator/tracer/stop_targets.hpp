@@ -7,7 +7,8 @@
 #include <string_view>
 #include <vector>
 
-// Decides which processes of a command receive SIGTERM in a graceful shutdown. Simulated and real-time runs use the same rule.
+// Decides which processes of a command receive SIGTERM in a graceful shutdown. Simulated and real-time runs use the same rule. A
+// container's stop signal takes the place of SIGTERM.
 //
 // Tested by tests/testing/gate/clean_restart_test.cpp.
 namespace clio::tracer {
@@ -46,9 +47,9 @@ inline void add_stop_targets(const ProcessTree& process, std::vector<int>& targe
   }
 }
 
-/// True if the status is a normal result of SIGTERM: killed by SIGTERM, exit status 0, or exit status 143 (which shells and the JVM use).
-[[nodiscard]] inline bool is_usual_after_sigterm(int wait_status) {
-  return WIFSIGNALED(wait_status) ? WTERMSIG(wait_status) == SIGTERM : wait_status == 0 || WEXITSTATUS(wait_status) == 128 + SIGTERM;
+/// True if the status is a normal result of the signal: death by that signal, status 0, or 128 + signal (which shells and the JVM use).
+[[nodiscard]] inline bool is_usual_after_sigterm(int wait_status, int signal = SIGTERM) {
+  return WIFSIGNALED(wait_status) ? WTERMSIG(wait_status) == signal : wait_status == 0 || WEXITSTATUS(wait_status) == 128 + signal;
 }
 
 }  // namespace clio::tracer

@@ -83,6 +83,8 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   if (run.ok == 0) return find(Grade::nothing_done, run.operations == 0 ? "the run has no operations" : "none of " + counted(run.operations, "operation") + " succeeded");
   if (one.expect.available && takes_own(Grade::not_available)) return;
   if (!open.empty()) return find(Grade::undecided, listed_ids(open) + why_open);
+  const auto missed = std::ranges::find_if(record.remarks, run::forbids_pass, &Warning::code);
+  if (missed != record.remarks.end()) return find(Grade::undecided, missed->text);
 }
 
 /// The run's bug is the symptom that has given it its grade.

@@ -3,13 +3,17 @@ import json
 import random
 import unittest
 
-from support import HERE, ImageTest, with_shell
+from support import HERE, ImageTest, file, with_shell
 
 IDLE = "exec sleep 100000"
 
 
 def ports(*numbers):
     return [{"target": number, "published": str(number), "protocol": "tcp"} for number in numbers]
+
+
+def bind(source, target, **fields):
+    return {"type": "bind", "source": str(source), "target": target, **fields}
 
 
 def script(text, **fields):
@@ -52,6 +56,21 @@ class Translation(ComposeTest):
                     "board": {"image": "board", "ports": ports(3000)}}
         self.assertEqual(self.translated(services)["addresses"], "{db.addresses[0]},{db.addresses[2]}")
 
+    def test_all_services_of_an_image_get_requests(self):
+        services = {f"node-{letter}": {"image": "db", "ports": ports(5001 + i)} for i, letter in enumerate("abc")}
+        self.assertEqual(self.grouping(services), {"node": ["node-a", "node-b", "node-c"]})
+        self.assertEqual(self.translated(services)["addresses"], "{node.addresses}")
+        services = {"leader": {"image": "db", "ports": ports(80)}, "follower": {"image": "db", "ports": ports(81), "scale": 2},
+                    "board": {"image": "board", "ports": ports(3000), "scale": 2}}
+        self.assertEqual(self.translated(services)["addresses"], "{leader.addresses},{follower.addresses}")
+
+    def test_driver_options_make_a_volume_a_tmpfs_or_a_bind_mount(self):
+        volumes = {"fast": {"driver_opts": {"type": "tmpfs"}}, "local": {"driver_opts": {"o": "bind", "device": str(self.folder / "data")}}}
+        services = {"db": {"image": "db", "volumes": [{"type": "volume", "source": name, "target": "/" + name} for name in volumes]}}
+        self.assertEqual(self.translated(services, volumes=volumes)["roles"]["db"]["containers"][0]["mounts"],
+                         [{"target": "/fast", "type": "tmpfs"}, {"source": "data", "target": "/local"}])
+        self.assertIn("of the type nfs", self.translated(services, status=2, volumes={"fast": {"driver_opts": {"type": "nfs"}}}))
+
     def test_a_service_without_ports_does_not_stop_the_wait_for_the_others(self):
         roles = self.translated({"db1": {"image": "db", "ports": ports(80)}, "db2": {"image": "db"}, "job": {"image": "job"}})["roles"]
         self.assertEqual([role.get("port") for role in roles.values()], [None, "none"])
@@ -63,7 +82,8 @@ class Translation(ComposeTest):
     def test_rejections_name_the_service_the_field_and_a_way_forward(self):
         for field, value in (("privileged", True), ("network_mode", "host"), ("devices", [{"source": "/dev/fuse"}]), ("volumes_from", ["x"]),
                              ("volumes", [{"type": "bind", "source": "/mock/engine.sock", "target": "/engine.sock"}]),
-                             ("volumes", [{"type": "volume", "source": "data", "target": "/data"}]), ("configs", [{"source": "inline"}])):
+                             ("volumes", [{"type": "volume", "source": "data", "target": "/data"}]), ("configs", [{"source": "inline"}]),
+                             ("post_start", [{"command": ["join"]}]), ("pre_stop", [{"command": ["leave"]}]), ("field_of_the_future", 1)):
             services = {"db": {"image": "db", "scale": 2, field: value}, "web": {"image": "web"}}
             said = self.translated(services, status=2, configs={"inline": {"content": "x"}})
             self.assertRegex(said, f"compose.json: services.db.{field} is not supported, because .* --without db")
@@ -71,14 +91,12 @@ class Translation(ComposeTest):
         waiting = {"db": {"image": "db"}, "web": {"image": "web", "depends_on": {"db": {"condition": "service_healthy"}}}}
         self.assertIn('db has no "healthcheck"', self.translated(waiting, status=2))
 
-    def test_everything_else_gets_a_warning(self):
+    def test_resource_limits_get_a_warning(self):
         (self.mock / "warnings").write_text('time="now" level=warning msg="The \\"TAG\\" variable is not set."\n')
-        shared = [{"type": "bind", "source": str(self.folder / "data"), "target": "/data"}]
-        services = {"a": {"image": "a", "field_of_the_future": 1, "tmpfs": ["/run"], "labels": {"a": "b"}, "volumes": shared, "tty": False,
-                          "networks": {"back": {"ipv4_address": "172.20.0.2"}}, "deploy": {"resources": {"limits": {"cpus": 1}}, "placement": {}}},
-                    "b": {"image": "b", "field_of_the_future": 2, "volumes": shared}}
-        beginnings = ['Compose says: The "TAG" variable', "Clio ignores deploy.resources of a", "Clio ignores field_of_the_future of a and b",
-                      "Clio ignores networks.ipv4_address of a:", "Clio ignores tmpfs of a:", "a and b mount data, but each", "Clio merges"]
+        services = {"a": {"image": "a", "mem_limit": "1", "tmpfs": ["/run"], "labels": {"a": "b"}, "tty": False,
+                          "deploy": {"resources": {"limits": {"cpus": 1}}, "placement": {}}},
+                    "b": {"image": "b", "mem_limit": "2"}}
+        beginnings = ['Compose says: The "TAG" variable', "Clio ignores deploy.resources of a", "Clio ignores mem_limit of a and b"]
         warnings = self.translated(services)["warnings"]
         self.assertEqual([warning[:len(beginning)] for warning, beginning in zip(warnings, beginnings, strict=True)], beginnings)
 
@@ -95,15 +113,23 @@ class Translation(ComposeTest):
             self.clio((0, 2), "try", "--compose", "compose.json", "--print-server-file")
 
 
-class Starting(ComposeTest):
+class RunningTest(ComposeTest):
+    TOOLS = ("sleep", "getent", "hostname", "date", "cat")
+
     def setUp(self):
         super().setUp()
-        self.add_to_engine("tools", [with_shell("sleep", "getent", "hostname", "date", "cat")])
+        self.layer = with_shell(*self.TOOLS)
+        self.add_to_engine("tools", [self.layer])
 
     def start(self, services, *options, status=0, **model):
         self.write(services, **model)
         return self.record(status, "--compose", "compose.json", *options)
 
+    def run_for(self, duration, services, faults="pause", **rest):
+        return self.start(services, "--faults", faults + ",down_max=1", "--duration", duration, "--think", duration, **rest)
+
+
+class Starting(RunningTest):
     def test_names_resolve(self):
         names = "db_1 box own alias linked web shop-web-2"
         services = {"db_1": script("hostname; " + IDLE, container_name="box", hostname="own", networks={"default": {"aliases": ["alias"]}}),
@@ -153,10 +179,133 @@ class Starting(ComposeTest):
         self.assertIn("exited with status 1", self.start({"db": flaky}, status=2))
         self.start({"db": {**flaky, "restart": "on-failure"}})
 
+    def test_the_image_provides_defaults_as_under_docker(self):
+        self.add_to_engine("tools", [self.layer], {"Entrypoint": ["false"], "Cmd": ["sh", "-c", "echo ${A-unset} $B; " + IDLE], "Env": ["A=1", "B=2"]})
+        self.start({"db": {"image": "tools", "entrypoint": [], "environment": {"A": None}}})
+        self.assertEqual(self.log_of("db"), "unset 2\n")
+
+    def test_an_optional_dependency_may_stay_unhealthy(self):
+        services = {"db": script(IDLE, healthcheck={"test": ["CMD-SHELL", "exit 1"]}),
+                    "web": script("echo up; " + IDLE, depends_on={"db": {"condition": "service_healthy", "required": False}})}
+        self.assertIn("although the health check of db", self.start(services, "--liveness", "5s"))
+        self.assertEqual(self.log_of("web"), "up\n")
+
+    def test_an_interactive_service_waits_for_input(self):
+        self.start({"db": script(IDLE), "shell": script("echo waits; cat; exit 1", stdin_open=True)})
+        self.assertEqual(self.log_of("shell"), "waits\n")
+
+    def test_the_client_program_may_come_from_the_image(self):
+        program = '#!/bin/sh\ntest "$TOKEN" = given && echo "$1" | exec store-connect "$2"\n'
+        layer = [file("usr/bin/kv", self.compile("examples/kv.c"), 0o755), file("usr/bin/only-in-image", program, 0o755),
+                 file("usr/bin/store-connect", '#!/usr/bin/bash\nexec 3<>/dev/tcp/${1/://}; cat >&3; read -r line <&3; echo "$line"\n', 0o755)]
+        self.add_to_engine("tools", [with_shell("bash", "cat"), layer], {"Env": ["DATA=/data", "SYNC=yes"]})
+        self.write({"db": {"image": "tools", "command": ["kv"], "ports": ports(7000), "environment": {"TOKEN": "given"}}})
+        said = self.clio(0, "try", "--compose", "compose.json", "--api", "command", "--write", "only-in-image 'put {key} {value}' {address}",
+                         "--read", "only-in-image 'get {key}' {address}", "--faults", "crash", "--seeds", "1")
+        self.assertIn("passed", said)
+
     def test_a_missing_image_names_the_commands_of_compose(self):
         said = self.start({"db": {"build": {"context": "."}}}, status=2)
         self.assertIn("has the image shop-db", said)
         self.assertIn("docker compose -f compose.json build", said)
+
+
+class Mounts(RunningTest):
+    TOOLS = ("sleep", "cat", "ls", "mkdir", "rm", "mv", "chmod", "touch")
+
+    def test_a_tmpfs_hides_the_image_and_is_emptied_at_each_start(self):
+        self.add_to_engine("tools", [self.layer, [file("run/of-image")]])
+        (self.folder / "secret").write_text("hidden\n")
+        text = "ls /run; cat /run/secrets/key; : >/var/run/lock; echo x >>/run/kept/lives; cat /run/kept/lives; " + IDLE
+        services = {"db": script(text, tmpfs=["/var/run:size=1m"], secrets=[{"source": "key"}], volumes=[{"type": "volume", "target": "/var/run/kept"}])}
+        for faults, second_life in (("crash", "x\nx\n"), ("replace", "x\n")):
+            self.run_for("20s", services, faults, secrets={"key": {"file": str(self.folder / "secret")}})
+            self.assertEqual(self.log_of("db").split("kept\nsecrets\nhidden\n")[:3], ["", "x\n", second_life])
+
+    def test_read_only_mounts_reject_every_change(self):
+        (self.folder / "data").mkdir()
+        (self.folder / "data/old").write_text("old\n")
+        changes = "'touch /data/new' 'touch /data/old' 'rm /data/old' 'mkdir /data/new' 'mv /data/old /data/new' 'chmod 600 /data/old' 'touch /conf'"
+        text = f"for change in {changes}; do $change || true; done; test ! -w /data; mkdir -p /data; cat /data/old; : >/data/own/new; {IDLE}"
+        volumes = [bind(self.folder / "data", "/data", read_only=True), {"type": "volume", "target": "/data/own"}]
+        self.start({"db": script(text, volumes=volumes, configs=[{"source": "conf"}])}, configs={"conf": {"file": str(self.folder / "data/old")}})
+        self.assertRegex(self.log_of("db"), r"\A(.*Read-only file system\n){7}old\n\Z")
+
+    def test_a_read_only_service_can_write_to_the_volumes_of_its_image(self):
+        self.add_to_engine("tools", [self.layer, [file("seeded/file", "seed\n")]], {"Volumes": {"/new/volume/": {}, "/seeded": {}}})
+        self.start({"db": script("touch /etc/new || true; touch /new/volume/a /seeded/b /dev/shm/c; cat /seeded/file; " + IDLE, read_only=True)})
+        self.assertRegex(self.log_of("db"), r"\A.*/etc/new.*Read-only file system\nseed\n\Z")
+
+    def test_nodes_cannot_exchange_files_through_a_bind_mount(self):
+        (self.folder / "data").mkdir()
+        (self.folder / "data/old").write_text("old\n")
+
+        def services(first, second):
+            return {"a": script(f"{first}; {IDLE}", volumes=[bind(self.folder / "data", "/data")]),
+                    "b": script(f"sleep 0.1; {second}; {IDLE}", volumes=[bind(self.folder / "data", "/other")])}
+
+        for first, second in ((": >/data/new", "cat /other/new"), (": >/data/new", "test -e /other/new"), ("rm /data/old", "cat /other/old"),
+                              ("mkdir /data/sub; : >/data/sub/new", "cat /other/sub/new"), (": >/data/new", "cat /other/*")):
+            self.assertRegex(self.start(services(first, second), status=2), "b reads /other/.*, which a writes through a shared bind mount")
+        self.assertRegex(self.start(services("exec 3</data/old", "echo >>/other/old"), status=2), "a reads .*old, which b writes")
+        logging = "mkdir -p {0}/logs; test -e {0}/logs/all || true; echo up >>{0}/logs/all; : >{0}/$HOSTNAME; cat {0}/$HOSTNAME {0}/old"
+        self.start(services(logging.format("/data"), logging.format("/other")))
+
+
+class Network(RunningTest):
+    TOOLS = ("sleep", "getent", "hostname", "bash", "cat")
+
+    def connect(self, *addresses, protocol="tcp"):
+        return "".join(f"bash -c ': </dev/{protocol}/{address}/80' 2>&1 | cat; " for address in addresses)
+
+    def test_fixed_addresses_and_extra_hosts(self):
+        services = {"a": script(IDLE, networks={"net": {"ipv4_address": "10.0.0.2"}}),
+                    "b": script(f"getent hosts a b peer; {self.connect('10.0.0.2', '10.0.0.1')} {IDLE}", networks={"net": None},
+                                extra_hosts=["peer=10.0.0.2"])}
+        self.start(services)
+        self.assertRegex(self.log_of("b"), r"(?s)\A10.0.0.2 +a .*\n10.1.0.2 +b .*\n10.0.0.2 +peer\n.*refused.*unreachable")
+
+    def test_services_reach_each_other_only_in_a_shared_network(self):
+        services = {"a": script(IDLE, networks={"back": {"ipv4_address": "10.5.0.2"}, "front": {"ipv4_address": "10.6.0.2"}}),
+                    "b": script(IDLE, networks={"back": {"ipv4_address": "10.5.0.3"}}),
+                    "c": script(f"getent hosts a b || true; {self.connect('10.5.0.3')} {IDLE}", networks={"front": {"ipv4_address": "10.6.0.3"}})}
+        self.assertIn("which is in another network", self.start(services))
+        self.assertRegex(self.log_of("c"), r"\A10.6.0.2 +a .*\n.*unreachable")
+
+    def test_using_an_extra_host_that_is_no_node_stops_the_test(self):
+        self.start({"a": script(IDLE, extra_hosts={"machine": "10.0.9.9"})})
+        said = self.start({"a": script(self.connect("machine") + IDLE, extra_hosts={"machine": "10.0.9.9"})}, status=2)
+        self.assertIn("a tries to reach machine (10.0.9.9:80)", said)
+
+
+class Stopping(RunningTest):
+    def test_the_stop_signal_of_the_service_or_the_image_is_sent(self):
+        self.add_to_engine("tools", [self.layer], {"StopSignal": "SIGUSR1"})
+        text = "for name in TERM USR1 USR2; do trap \"echo $name; exit 0\" $name; done; read -r line"
+        for fields, name in (({}, "USR1"), ({"stop_signal": "usr2"}, "USR2"), ({"stop_signal": "15"}, "TERM")):
+            self.run_for("30s", {"db": script(text, stdin_open=True, **fields)}, "restart")
+            self.assertEqual(set(self.log_of("db").split()), {name})
+        self.run_for("30s", {"db": script(IDLE, stop_signal="SIGINT")}, "restart")
+        self.assertIn("set stop_signal", self.start({"db": script(IDLE, stop_signal="SIGNONE")}, status=2))
+
+    def test_the_grace_period(self):
+        self.run_for("30s", {"db": script("trap '' TERM; " + IDLE, stop_grace_period="1.5s")}, "restart")
+        self.assertIn("had not ended 1500 ms after SIGTERM", (self.folder / "run/logs/db-server.log").read_text())
+
+    def test_a_policy_restarts_after_status_0_but_excuses_no_failure(self):
+        def services(status, policy):
+            return {"db": script(f"echo up; sleep 3; {status}", scale=2, restart=policy)}
+
+        self.run_for("10s", services("exit 0", "always"))
+        self.assertGreater(self.log_of("db-1").count("up"), 2)
+        for status, policy in (("exit 0", "no"), ("exit 0", "on-failure"), ("exit 1", "always")):
+            self.assertIn("exited with status " + status[-1], self.run_for("10s", services(status, policy), status=1))
+        self.assertIn("killed by signal 11", self.start({"db": script("kill -SEGV $$", restart="always")}, status=2))
+
+    def test_a_job_is_repeated_only_if_it_has_a_policy(self):
+        for policy, is_repeated in (("no", False), ("unless-stopped", True)):
+            self.run_for("10s", {"db": script(IDLE), "job": script("echo done", restart=policy)})
+            self.assertEqual(self.log_of("job").count("done") > 1, is_repeated)
 
 
 if __name__ == "__main__":

@@ -88,6 +88,11 @@ const PowerFailure kPowerFailures[] = {
     {"UnfinishedSync", "import time\nwrite(f, b'new')\nif fork(): time.sleep(0.5)\nelse: fsync(f)", "old"},
     {"SharedMapping", "import mmap; ftruncate(f, 4); mmap.mmap(f, 4)[:] = b'maps'", "old"},
     {"SyncedMapping", "import mmap; write(f, b'x'); m = mmap.mmap(f, 3); m[1:] = b'ap'; m.flush(); m[:] = b'new'", "xap"},
+    {"MappingThatBecomesWritable",
+     "import ctypes; c = ctypes.CDLL(None); c.mmap.restype = ctypes.c_void_p; m = ctypes.c_void_p(c.mmap(None, 3, 0, 1, f, "
+     "ctypes.c_long(0))); "
+     "c.mprotect(m, 3, 3); ctypes.memmove(m, b'map', 3)",
+     "old"},
     {"SyncedMappingWhoseNameIsGone",
      "import mmap; link('f', 'g'); m = mmap.mmap(open('g', O_RDWR), 3); unlink('g'); m[:] = b'map'; m.flush()", "map"},
     {"MappingAfterASyncedWrite",
@@ -104,6 +109,24 @@ const PowerFailure kPowerFailures[] = {
     {"WriteBackOfMapping", "import mmap, time; m = mmap.mmap(f, 3); m[:] = b'map'; time.sleep(36); m[:] = b'new'", "map"},
 };
 INSTANTIATE_TEST_SUITE_P(Each, SimulatedDisk, testing::ValuesIn(kPowerFailures), testing::PrintToStringParamName());
+
+TEST_F(DiskInSimulator, ALargeMappingLosesWhatWasNotSynced) {
+  Simulated simulated({.tracks_syncs = true});
+  const std::string mapped = "import mmap; f = open('f', O_RDWR | O_CREAT); ftruncate(f, 3 << 30); m = mmap.mmap(f, 3 << 30); ";
+  EXPECT_EQ(simulated.run(python_with_os(mapped + "m[-1] = 1; m.flush(); m[-2] = m[0] = 2")).status, 0);
+  simulated.simulator().forget_unsynced(0, {});
+  EXPECT_EQ(simulated.run(python_with_os(mapped + "print(m[0], m[-2], m[-1])")).output, "0 0 1\n");
+}
+
+TEST_F(DiskInSimulator, APowerFailureReportsAReadOnlyMappingThatHasBecomeWritable) {
+  Simulated simulated({.tracks_syncs = true});
+  (void)simulated.start(python_with_os(
+      "import ctypes, time; f = open('f', O_RDWR | O_CREAT); ftruncate(f, 3); c = ctypes.CDLL(None); c.mmap.restype = ctypes.c_void_p; "
+      "c.mprotect(ctypes.c_void_p(c.mmap(None, 3, 1, 1, f, ctypes.c_long(0))), 3, 3); time.sleep(9)"));
+  simulated.run_for(kSecond);
+  simulated.simulator().go_silent(0);
+  EXPECT_TRUE(simulated.simulator().data_beyond_faults().starts_with("a power failure cannot affect /clio/data/n0/f"));
+}
 
 const std::string kForEachFile = "for f in [open(str(name), O_RDWR | O_CREAT) for name in range(80)]:\n  ";
 

@@ -80,9 +80,14 @@ TEST_F(NamedHosts, KnowTheirNamesAndFolders) {
   const std::string line = "uname -n; cat /etc/hostname /proc/sys/kernel/hostname; pwd";
   EXPECT_EQ(shell_prints(2, line), "volume-1\nvolume-1\nvolume-1\n/clio/data/volume-1\n");
   EXPECT_EQ(shell_prints(kClient, line), "client-3\nclient-3\nclient-3\n/clio/data/n3\n");
-  EXPECT_EQ(tracer::address_of(0), "10.0.0.1");
-  EXPECT_EQ(tracer::address_of(300), "10.0.1.45");
   EXPECT_EQ(script_prints(300, "print(gethostbyname(gethostname()))"), "10.0.1.45\n");
+}
+
+TEST_F(NamedHosts, LearnTheirAddressByConnectingADatagramSocket) {
+  const std::string connected = "s = socket(AF_INET, SOCK_DGRAM); s.connect(('10.0.0.99', 80)); ";
+  EXPECT_EQ(script_prints(1, connected + "print(s.getsockname()[0])"), "10.0.0.2\n");
+  EXPECT_TRUE(run->simulator().remarks().empty());
+  EXPECT_EQ(script_prints(1, connected + "print(attempt(s.send, b'x'))"), "ENETUNREACH\n");
 }
 
 TEST_F(NamedHosts, AllListenOnTheSamePort) {

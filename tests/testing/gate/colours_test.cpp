@@ -20,14 +20,32 @@ class RightColours : public GateOfServers {
   }
 };
 
-TEST_F(RightColours, DataInTmpGetsAWarning) {
+TEST_F(RightColours, DataInTmpGetsNoVerdict) {
   set_host("", "/tmp");
   config_["faults"]["f"] = "crash,disk,crash_every=1s,crash_for=100ms";
-  ASSERT_EQ(gate(), 0) << said();
-  const std::vector<Warning> remarks = result().cases.at(0).remarks;
-  const auto no_data = std::ranges::find(remarks, "no-data", &Warning::code);
-  ASSERT_NE(no_data, remarks.end()) << said();
-  EXPECT_NE(no_data->text.find("/tmp/log of kv-0"), std::string::npos);
+  EXPECT_EQ(gate(), 3) << said();
+  EXPECT_NE(said().find("recovers data from /tmp/log, which is outside {folder}"), std::string::npos) << said();
+}
+
+TEST_F(RightColours, LogsAndPidFilesMayBeOutsideTheFolder) {
+  root_.write("a project/tidy.py", R"(import os, threading, time
+def report():
+    for name in ("/tmp/kv-settings", "/tmp/kv.pid"):
+        os.path.exists(name) and open(name).read()
+    open("/tmp/kv-settings", "w").write("written at the start")
+    log = open("/tmp/kv-output", "a+", buffering=1)
+    while True:
+        time.sleep(0.1)
+        print("still here", file=log)
+        open("/tmp/kv.pid", "w").write(str(os.getpid()))
+threading.Thread(target=report, daemon=True).start()
+exec(open("relay.py").read())
+)");
+  set_host("");
+  const nlohmann::json role{{"port", 7000}, {"processes", {{{"command", "exec /usr/bin/python3 -S tidy.py server {port} {folder}"}}}}};
+  root_.write("a project/servers.json", nlohmann::json{{"roles", {{"kv", role}}}}.dump());
+  config_["faults"]["f"] = "crash,disk,kills=0,crash_every=1s,crash_for=100ms";
+  EXPECT_EQ(gate(), 0) << said();
 }
 
 TEST_F(RightColours, AHostFindsItsTmpAndItsInterface) {

@@ -125,6 +125,14 @@ TEST(GateRun, AKnownFailureToRecoverExcusesOnlyMissingFinalReads) {
   }
 }
 
+TEST(GateRun, DoesNotPassIfTheNodesBypassTheNetworkFaults) {
+  for (const auto& [read, grade] : {std::pair("R(x)1", Grade::undecided), {"R(x)-", Grade::violated}}) {
+    run::RunRecord record = run::record_of(clio::test::history_of(std::string("P1: W(x)1\nP2:        ") + read));
+    record.remarks.push_back({"bypassed-proxy", "n1 connects directly to n0"});
+    EXPECT_EQ(judge_run(record, 1, case_of("quorum"), {}).grade, grade);
+  }
+}
+
 TEST(GateRun, FailsIfAServerExits) {
   run::RunRecord record = run::record_of(clio::test::history_of("P1: W(x)1\nP2:        R(x)1"));
   record.findings.push_back({.grade = Grade::server_exited, .what = "n0 exited"});

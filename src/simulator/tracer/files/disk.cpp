@@ -95,14 +95,18 @@ void Disk::change_attribute(const FileKey& file) {
   log.last_change = log.last_change_for_data.xfs = serial_;
 }
 
-bool Disk::follow_mapping(const FoundFile& file) {
+void Disk::follow_mapping(const FoundFile& file) {
   (void)note_written(key_of(file.status));
   Log& log = log_to_change(key_of(file.status));
   // A mapping keeps one old copy, which cannot hold a mixture of durable and other writes. So the kernel writes back all of them now.
   const bool is_mixed = !log.undo.is_mapped() && log.undo.has_written_back();
-  const bool follows = log.undo.follow_mapping(file);
-  if (is_mixed || !follows) write_back_range(log, {}, serial_);
-  return follows;
+  log.undo.follow_mapping(file);
+  if (is_mixed) write_back_range(log, {}, serial_);
+}
+
+bool Disk::follows_mapping(ino_t number) const {
+  const std::optional<FileKey> file = mapped_file(number);
+  return file && logs_.at(*file).undo.is_mapped();
 }
 
 void Disk::made(const std::string& path, const FileKey& file) {

@@ -44,8 +44,9 @@ class Disk {
   void before_resize(const FoundFile& file, off_t size);
   /// Records a change of the file's mode, owner or times.
   void change_attribute(const FileKey& file);
-  /// Starts tracking a file that programs can modify through mmap(2). Returns false if the file is too large to track.
-  [[nodiscard]] bool follow_mapping(const FoundFile& file);
+  /// Starts tracking a file that programs can modify through mmap(2).
+  void follow_mapping(const FoundFile& file);
+  [[nodiscard]] bool follows_mapping(ino_t number) const;
   /// Records that a program has created a regular file.
   void made(const std::string& path, const FileKey& file);
   /// Calls `act` to create, rename or remove a directory entry, and returns its result. Records the change if `act` succeeds.

@@ -44,6 +44,7 @@ Outcome transfer_with_flags(Call& call) {
 
 Outcome truncate_path(FileSystem& files, Call& call) {
   const Place place = find_place(files, call, {}, Links::follow, Use::changes);
+  if (place.is_read_only) return fail(EROFS);
   if (place.error == 0 && place.kind == Place::Kind::real && S_ISREG(place.status.st_mode)) {
     files.modified(call, key_of(place.status), place.outside);
     if (Disk* const disk = files.disk_with(call, place.outside)) disk->before_resize(place.file(), static_cast<off_t>(call.argument(1)));

@@ -15,8 +15,9 @@
 #include "src/simulator/tracer/files/inodes.hpp"
 #include "src/simulator/tracer/files/input_watch.hpp"
 #include "src/simulator/tracer/files/lookup.hpp"
+#include "src/simulator/tracer/files/outside_data.hpp"
 #include "src/simulator/tracer/files/paths.hpp"
-#include "src/simulator/tracer/image/root.hpp"
+#include "src/simulator/tracer/image/shared_mounts.hpp"
 
 namespace clio::tracer {
 
@@ -39,6 +40,8 @@ struct FileSystem {
   void modified(const Call& call, const FileKey& file, const std::string& path);
   /// Call this for every file that a program opens for writing, with the absolute path.
   void writes_to(const Call& call, const std::string& path);
+  /// Call this before a program reads an existing file. Sets OutsideData::finding if a power failure has spared the file.
+  void reads_back(const Call& call, const FileKey& file, const std::string& path);
   /// These implement the functions of Files with the same names.
   [[nodiscard]] std::string changed_outside() const;
   [[nodiscard]] std::string file_written_outside(HostId host) const;
@@ -72,8 +75,11 @@ struct FileSystem {
   Inodes inodes;
   InputWatch inputs{options, paths, inodes};
   FileWatches watches;
-  std::set<FileKey> named_later;   ///< the files that were opened with O_TMPFILE and later linked to a name
-  std::uint64_t name_changes = 0;  ///< the number of directory entries created or removed so far
+  SharedMounts shared_mounts;
+  OutsideData outside_data;
+  std::set<HostId> in_client_image;  ///< the hosts whose program runs in the image of kHostOfClientImage
+  std::set<FileKey> named_later;     ///< the files that were opened with O_TMPFILE and later linked to a name
+  std::uint64_t name_changes = 0;    ///< the number of directory entries created or removed so far
 
  private:
   void add_root(HostId host, const Container& container);
@@ -113,6 +119,8 @@ struct Place {
   std::string text;
   std::vector<std::string> names;  ///< the entries of a generated directory; `path` is then left untranslated
   std::shared_ptr<Description> description;
+  std::string seen = {};      ///< for a real file in an image: its path there, without links
+  bool is_read_only = false;  ///< it is in a read-only mount
 
   [[nodiscard]] static Place hidden() { return {.kind = Kind::hidden, .error = ENOENT}; }
   [[nodiscard]] static Place simulated(std::shared_ptr<Description> description);
@@ -155,6 +163,7 @@ struct Place {
 [[nodiscard]] Root::Resolved resolve_in_image(FileSystem& files, const Call& call, int folder, const std::string& path, Links links,
                                               Use use);
 [[nodiscard]] Place place_in_image(FileSystem& files, const Call& call, int folder, const std::string& path, Links links, Use use);
+[[nodiscard]] bool is_open_in(const std::vector<Process*>& processes, const std::string& real);
 /// A descriptor that was opened only for reading refers to the image's own file. These functions throw Error where that would change the
 /// run. They accept any host. Call the first with the real path of a file that a program opens for writing.
 void require_no_reader_of_original(FileSystem& files, const Call& call, const std::string& real);

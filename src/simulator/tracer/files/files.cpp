@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "src/simulator/tracer/files/file_system.hpp"
+#include "src/simulator/tracer/process.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -57,6 +58,8 @@ class SimulatedFiles final : public Files {
     if (files_.root_of(call.host().id) == nullptr) return files_.real_path(call, AT_FDCWD, seen);
     const Place place = place_in_image(files_, call, AT_FDCWD, std::string(seen), use == Use::names ? Links::keep : Links::follow, use);
     if (place.kind != Place::Kind::real) throw Failure{EACCES};
+    if (use == Use::names && place.is_read_only) throw Failure{EROFS};
+    if (use == Use::names) files_.writes_to(call, place.outside);
     return place.path;
   }
 
@@ -102,6 +105,26 @@ class SimulatedFiles final : public Files {
 
   void before_exclusive_lock(const Call& call, int descriptor) override { require_own_file_to_lock(files_, call, descriptor); }
 
+  void before_power_failure(HostId host, const std::vector<Process*>& processes) override {
+    const Disk& disk = files_.disk_of(host);
+    for (const Process* process : processes) {
+      for (const Mapping& mapping : process->threads.empty() ? std::vector<Mapping>() : mappings_of(*process->threads.front())) {
+        const bool writes_file = mapping.permissions.starts_with("rw") && mapping.permissions.ends_with('s');
+        if (!writes_file || !disk.holds(mapping.name) || mapping.name.ends_with(" (deleted)") || disk.follows_mapping(mapping.inode))
+          continue;
+        files_.outside_data.finding =
+            "a power failure cannot affect " + files_.seen_path(host, mapping.name) +
+            ", because its mapping became writable after mmap; map it with PROT_WRITE, or run without the disk fault";
+      }
+    }
+  }
+
+  [[nodiscard]] OutsideData& outside_data() override { return files_.outside_data; }
+
+  void use_client_image(HostId host, bool is_used) override {
+    is_used ? void(files_.in_client_image.insert(host)) : void(files_.in_client_image.erase(host));
+  }
+
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_.paths.with_real_paths(text); }
 
   [[nodiscard]] std::vector<std::string> changed_inputs() const override { return files_.inputs.changed(); }
@@ -115,15 +138,14 @@ class SimulatedFiles final : public Files {
   /// The kernel may have given these files the inode numbers of deleted ones, so what is known under those numbers must go.
   void adopt_files(HostId host) override {
     files_.disk_of(host).renew();
+    files_.outside_data.spare(host);
     if (Root* const root = files_.root_of(host)) root->lay_out();
     for (const FoundFile& file : files_below(files_.folder_of(host))) files_.created(file.status, kNever);
   }
 
   void empty_shared_memory(HostId host) override {
-    namespace fs = std::filesystem;
-    std::error_code never_used;
-    const std::vector<fs::path> entries(fs::directory_iterator(files_.paths.shared_memory() + "/" + std::to_string(host), never_used), {});
-    for (const fs::path& entry : entries) fs::remove_all(entry, never_used);
+    empty_folder(files_.paths.shared_memory() + "/" + std::to_string(host));
+    if (Root* const root = files_.root_of(host)) root->empty_tmpfs_mounts();
   }
 
  private:
@@ -147,6 +169,7 @@ FileSystem::FileSystem(Agenda& agenda, Options given)
     : options(std::move(given)), paths(options.data_folder), inodes(paths, options.date), agenda_(agenda) {
   remove_own_folders(paths);  // of a run that was killed
   for (const auto& [host, container] : options.containers) add_root(host, container);
+  if (Root* const root = root_of(kHostOfClientImage)) root->lay_out();
 }
 
 void FileSystem::add_root(HostId host, const Container& container) {
@@ -166,11 +189,15 @@ void FileSystem::add_root(HostId host, const Container& container) {
     return options.unlisted && file.parent_path() == paths.working() && options.unlisted(file.filename().native());
   };
   inodes.keep_times_in(container.image);
-  roots_.try_emplace(host, container, folder_of(host), std::move(windows), Root::Hooks{note_creation, is_hidden});
+  const auto tmpfs_folder = [this, host](std::size_t number) {
+    return folder_in_memory(std::to_string(host) + "-" + std::to_string(number));
+  };
+  const std::string layer = host == kHostOfClientImage ? folder_in_memory("clients") : folder_of(host);
+  roots_.try_emplace(host, container, layer, std::move(windows), Root::Hooks{note_creation, is_hidden, tmpfs_folder});
 }
 
 Root* FileSystem::root_of(HostId host) {
-  const auto found = roots_.find(host);
+  const auto found = roots_.find(in_client_image.contains(host) ? kHostOfClientImage : host);
   return found == roots_.end() ? nullptr : &found->second;
 }
 
@@ -229,12 +256,27 @@ std::string FileSystem::real_path(const Call& call, int folder, std::string_view
 
 void FileSystem::created(const FileStatus& status, Nanos wall) {
   inodes.created(key_of(status), wall);
+  outside_data.forget(key_of(status));
   for (auto& [host, disk] : disks_) disk.drop(key_of(status));
 }
 
 void FileSystem::writes_to(const Call& call, const std::string& path) {
   constexpr std::size_t kNotedMax = 10'000;
   if (!is_within(path, paths.data()) && written_outside_.size() < kNotedMax) written_outside_.emplace(path, call.host().id);
+  const Root* const root = root_of(call.host().id);
+  if (std::error_code unknown; root != nullptr && !is_directory(std::filesystem::symlink_status(path, unknown)))
+    shared_mounts.writes(call, *root, seen_path(call.host().id, path), path);
+}
+
+void FileSystem::reads_back(const Call& call, const FileKey& file, const std::string& path) {
+  if (!outside_data.finding.empty() || !outside_data.was_spared(call.host().id, file)) return;
+  const std::string real = resolved_path(path), own_tmp = paths.shared_memory() + "/" + std::to_string(call.host().id) + "-tmp";
+  const bool marks_process = real.ends_with("pid") || real.ends_with(".lock");
+  if (marks_process || is_within(real, folder_of(call.host().id))) return;
+  outside_data.finding = "the " + call.process().program->command.name + " recovers data from " +
+                         (is_within(real, own_tmp) ? "/tmp" + real.substr(own_tmp.size()) : real) +
+                         ", which is outside {folder}, so the faults could not destroy it. Make the server keep its data in {folder}; "
+                         "for a relative path, set \"own_directory\" (--own-directory)";
 }
 
 std::string FileSystem::changed_outside() const {

@@ -9,6 +9,7 @@
 
 #include "src/simulator/tracer/call.hpp"
 #include "src/simulator/tracer/files/disk.hpp"
+#include "src/simulator/tracer/files/outside_data.hpp"
 #include "src/simulator/tracer/image/first_process.hpp"
 
 namespace clio::tracer {
@@ -38,6 +39,11 @@ class Files {
   virtual void created(const Call& call, const struct stat& status) = 0;
   /// Call this before a program takes an exclusive lock with flock(2). Throws Error if other hosts would see the lock.
   virtual void before_exclusive_lock(const Call& call, int descriptor) = 0;
+  /// Call this before a power failure, while the host's processes still run. Looks for mappings that the disk does not follow.
+  virtual void before_power_failure(HostId host, const std::vector<Process*>& processes) = 0;
+  [[nodiscard]] virtual OutsideData& outside_data() = 0;
+  /// Decides whether a host without a Container uses the image of kHostOfClientImage.
+  virtual void use_client_image(HostId host, bool is_used) = 0;
   [[nodiscard]] virtual Disk& disk_of(HostId host) = 0;
   /// The real path of Options::data_folder.
   [[nodiscard]] virtual const std::string& data_folder() const = 0;

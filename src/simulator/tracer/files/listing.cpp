@@ -93,6 +93,10 @@ class OpenFolder final : public Description {
     if (const std::string other = folder.kind == Place::Kind::real ? files.inputs.lists(path, listing) : ""; !other.empty())
       call.remark("lists the directory " + path + ", in which " + other +
                   " has been added or removed since the original run; the simulator returns the original listing");
+    if (const Root* const root = files.root_of(call.host().id)) {
+      for (const std::string& name : files.shared_mounts.files_of_others(*root, files.seen_path(call.host().id, path)))
+        listing.emplace(name, DT_REG);
+    }
     entries_ = {{".", DT_DIR}, {"..", DT_DIR}};
     for (const auto& [name, type] : listing) {
       entries_.push_back({name, type});

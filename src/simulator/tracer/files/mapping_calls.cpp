@@ -74,10 +74,11 @@ class Mappings {
     const int protection = call.integer(2), flags = call.integer(3);
     if ((flags & MAP_ANONYMOUS) != 0) return pass();
     if ((flags & MAP_SHARED) == 0) return map_library(call);
-    const WrittenFile* const file = (protection & PROT_WRITE) != 0 ? WrittenFile::at(call, call.integer(4)) : nullptr;
-    if (file != nullptr && file->disk != nullptr && !file->disk->follow_mapping(place_of_descriptor(call, call.integer(4)).file()))
-      call.remark(
-          "writes to a file of more than 256 MiB through shared memory (mmap), so simulated power failures do not affect its content");
+    // A mapping without access is a reservation, which mprotect(2) makes writable later.
+    const WrittenFile* const file = (protection & (PROT_READ | PROT_WRITE)) != PROT_READ ? WrittenFile::at(call, call.integer(4)) : nullptr;
+    if (file != nullptr && file->disk != nullptr) file->disk->follow_mapping(place_of_descriptor(call, call.integer(4)).file());
+    if (file != nullptr && file->disk == nullptr)
+      call.kernel().files().outside_data().note(call.host().id, file->key, OutsideData::State::mapped);
     return pass();
   }
 

@@ -40,6 +40,7 @@ Outcome create_name(FileSystem& files, Call& call, PathArgument argument, const 
   const Place place = find_place(files, call, argument, Links::keep, Use::names);
   if (place.kind == Place::Kind::hidden) return fail(EACCES);
   if (place.error == 0) return fail(EEXIST);
+  if (place.is_read_only) return fail(EROFS);
   std::array<std::uint64_t, 6> arguments = arguments_for(call, argument, place);
   // Outside an image, the kernel follows links without the tracer, so they must hold real paths.
   if (link_text && files.root_of(call.host().id) == nullptr) arguments[0] = call.scratch(files.real_path(call.host().id, *link_text));
@@ -61,6 +62,7 @@ Outcome create_node(FileSystem& files, Call& call, PathArgument argument) {
 Outcome remove_name(FileSystem& files, Call& call, PathArgument argument) {
   const Place place = find_place(files, call, argument, Links::keep, Use::names);
   if (place.kind == Place::Kind::level) return fail(EBUSY);
+  if (place.is_read_only) return fail(EROFS);
   if (place.kind != Place::Kind::real || place.error != 0) return forward_to(call, argument, place);
   return change_names(files, call, arguments_for(call, argument, place), {absolute_name(place)}, IN_DELETE | kind_in_event(place));
 }
@@ -75,6 +77,7 @@ Outcome give_second_name(FileSystem& files, Call& call, PathArgument old_name, P
   const Place to = find_place(files, call, new_name, Links::keep, Use::names);
   if (from.kind == Place::Kind::hidden) return fail(ENOENT);
   if ((from.kind != Place::Kind::real && from.kind != Place::Kind::process) || to.kind != Place::Kind::real) return fail(EACCES);
+  if (from.is_read_only || to.is_read_only) return fail(to.is_read_only ? EROFS : EXDEV);
   const Root* const root = files.root_of(call.host().id);
   if (root != nullptr && from.kind == Place::Kind::real && !is_within(from.outside, "/proc") &&
       !root->are_on_one_device(from.outside, to.outside))

@@ -101,7 +101,10 @@ Outcome open_real(FileSystem& files, Call& call, const OpenRequest& request, con
     files.watches.report(name, IN_CREATE);
     if (disk != nullptr) disk->made(name, key_of(opened.status));
   }
-  if (truncates) files.modified(call, key_of(opened.status), opened.outside);
+  if (truncates) {
+    files.modified(call, key_of(opened.status), opened.outside);
+    files.outside_data.forget(key_of(opened.status));
+  }
   std::shared_ptr<Description> description;
   if (folder) {
     description = folder_description(place);
@@ -121,8 +124,11 @@ Outcome open_path(FileSystem& files, Call& call, const OpenRequest& request) {
   const bool exclusive = request.has(O_CREAT | O_EXCL);
   const Place place =
       find_place(files, call, request.argument, request.has(O_NOFOLLOW) || exclusive ? Links::keep : Links::follow, request.use());
+  if (!place.seen.empty() && !S_ISDIR(place.status.st_mode))
+    files.shared_mounts.opens(*files.root_of(call.host().id), place.seen, place.outside, request.flags);
   if (place.error != 0) {
     const bool creates = place.error == ENOENT && request.has(O_CREAT) && place.kind != Place::Kind::hidden;
+    if (creates && place.is_read_only) return fail(EROFS);
     return creates ? open_real(files, call, request, place) : fail(place.error);
   }
   const mode_t mode = place.status.st_mode;
@@ -134,6 +140,9 @@ Outcome open_path(FileSystem& files, Call& call, const OpenRequest& request) {
   if (request.has(O_PATH)) return forward_to(call, request.argument, place);
   if (S_ISFIFO(mode)) return call.refuse(ENXIO, "opens a named pipe (FIFO), which the simulator does not support");
   if (S_ISCHR(mode) || S_ISBLK(mode)) return open_device(call, request, place);
+  if (place.is_read_only && (request.writes() || request.has(O_TRUNC))) return fail(EROFS);
+  // Logs are often opened for appending and reading. WrittenFile notices if such a file is really read.
+  if ((request.flags & (O_WRONLY | O_APPEND | O_TRUNC)) == 0) files.reads_back(call, key_of(place.status), place.outside);
   if (request.writes()) {
     require_no_reader_of_original(files, call, place.outside);
   } else {

@@ -55,13 +55,13 @@ std::string RealFile::read_up_to_last_hole(off_t offset, off_t length) const {
   return read(offset, std::min(end - offset, length));
 }
 
-std::map<off_t, std::string> RealFile::pieces(std::size_t most) const {
+std::map<off_t, std::string> RealFile::pieces(std::size_t most, off_t from, off_t to) const {
   constexpr off_t kAtOnce = 64 * kBlock;
   ::posix_fadvise(descriptor_, 0, 0, POSIX_FADV_RANDOM);  // what is read ahead in a preallocated file would count as data
   std::map<off_t, std::string> found;
   std::size_t count = 0;
-  for (off_t at = 0; count <= most && (at = ::lseek(descriptor_, at, SEEK_DATA)) >= 0;) {
-    const off_t end = std::min(size(), (::lseek(descriptor_, at, SEEK_HOLE) + kBlock - 1) / kBlock * kBlock);
+  for (off_t at = from; count <= most && (at = ::lseek(descriptor_, at, SEEK_DATA)) >= 0 && at < to;) {
+    const off_t end = std::min(size(), (std::min(to, ::lseek(descriptor_, at, SEEK_HOLE)) + kBlock - 1) / kBlock * kBlock);
     at -= at % kBlock;
     const std::string bytes = read(at, std::min(end - at, kAtOnce));
     for (std::size_t i = 0; i < bytes.size(); i += kBlock) {
@@ -102,6 +102,12 @@ std::vector<FoundFile> files_below(const std::string& folder) {
   }
   std::sort(files.begin(), files.end(), [](const FoundFile& one, const FoundFile& other) { return one.path < other.path; });
   return files;
+}
+
+void empty_folder(const std::string& folder) {
+  namespace fs = std::filesystem;
+  std::error_code missing;
+  for (const fs::path& entry : std::vector<fs::path>(fs::directory_iterator(folder, missing), {})) fs::remove_all(entry, missing);
 }
 
 void give_up_on_disk(const std::string& path, const std::string& why) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <limits>
 #include <map>
 #include <set>
 #include <string>
@@ -20,6 +21,7 @@ class RealFile {
   RealFile(const RealFile&) = delete;
   RealFile& operator=(const RealFile&) = delete;
 
+  [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] FileStatus status() const;
   [[nodiscard]] off_t size() const { return status().st_size; }
   void resize(off_t size) const;
@@ -27,9 +29,9 @@ class RealFile {
   [[nodiscard]] std::string read(off_t offset, off_t length) const;
   /// Like read(), but omits a trailing hole of a sparse file. The length of the result therefore depends on the real file system.
   [[nodiscard]] std::string read_up_to_last_hole(off_t offset, off_t length) const;
-  /// Reads the file's blocks, skipping holes, and returns them keyed by offset. A whole block of zeros is represented by "". Stops early
-  /// once the result contains more than `most` bytes.
-  [[nodiscard]] std::map<off_t, std::string> pieces(std::size_t most) const;
+  /// Reads the file's blocks in a range, skipping holes, and returns them keyed by offset. A whole block of zeros is represented by "".
+  /// Stops early once the result contains more than `most` bytes.
+  [[nodiscard]] std::map<off_t, std::string> pieces(std::size_t most, off_t from = 0, off_t to = std::numeric_limits<off_t>::max()) const;
   void write(off_t offset, std::string_view bytes) const;
 
  private:
@@ -50,6 +52,9 @@ struct FoundFile {
 };
 /// Returns everything under a directory, sorted by path so that the order does not depend on inode numbers. Links are not followed.
 [[nodiscard]] std::vector<FoundFile> files_below(const std::string& folder);
+
+/// Removes everything in a directory, if that exists.
+void empty_folder(const std::string& folder);
 
 /// Ends the run by throwing an Error that names the file and the reason.
 [[noreturn]] void give_up_on_disk(const std::string& path, const std::string& why);

@@ -56,6 +56,7 @@ Outcome tell_file_system(FileSystem& files, Call& call, const Place& place) {
 Outcome check_access(FileSystem& files, Call& call, PathArgument argument, int mode, int flags) {
   const Place place = find_place(files, call, argument, links_for(flags), Use::reads, flags);
   if (place.error != 0) return fail(place.error);
+  if (place.is_read_only && (mode & W_OK) != 0) return fail(EROFS);
   if (call.process().credentials && place.kind == Place::Kind::real)
     return (mode & X_OK) == 0 || (usable_mode(place.status.st_mode) & S_IXUSR) != 0 ? answer(0) : fail(EACCES);
   const bool readable_only = place.kind == Place::Kind::invented && (mode & W_OK) == 0;
@@ -127,6 +128,7 @@ Outcome set_file_times(FileSystem& files, Call& call, PathArgument argument, int
   const bool by_descriptor = argument.folder != PathArgument::kNone && call.argument(path) == 0;
   const Place place = find_place(files, call, argument, links_for(flags), Use::changes, by_descriptor ? AT_EMPTY_PATH : flags);
   if (place.error != 0) return fail(place.error);
+  if (place.is_read_only) return fail(EROFS);
   const auto accessed = asked_time(call, call.argument(path + 1), 0), modified = asked_time(call, call.argument(path + 1), 1);
   if (place.kind == Place::Kind::real) files.inodes.set_times(key_of(place.status), accessed, modified, wall_time(call));
   note_attribute(files, call, place);
@@ -138,6 +140,7 @@ bool changes_mode(const Call& call) { return call.number() == SYS_chmod || call.
 /// The tracer changes the mode itself. A change of owner has no effect.
 Outcome change_attribute_in_image(FileSystem& files, const Call& call, const Place& place, std::uint64_t mode) {
   if (place.error != 0) return fail(place.error);
+  if (place.is_read_only) return fail(EROFS);
   if (place.kind != Place::Kind::real || !changes_mode(call)) return answer(0);
   note_attribute(files, call, place);
   const mode_t type = place.status.st_mode & S_IFMT;

@@ -6,6 +6,7 @@
 
 #include "src/simulator/tracer/files/file_system.hpp"
 #include "src/simulator/tracer/kernel.hpp"
+#include "src/simulator/tracer/network/addresses.hpp"
 #include "src/simulator/tracer/process.hpp"
 
 namespace clio::tracer {
@@ -42,19 +43,26 @@ std::string uuid_text(std::mt19937_64& random) {
 }
 
 /// hosts(5). Resolvers cache the file, so it also lists the next clients that may start. It grows in large steps.
-std::string hosts_text(const Kernel& kernel) {
+std::string hosts_text(const Kernel& kernel, HostId reader) {
   constexpr HostId kStep = 64;
   std::string text = "127.0.0.1 localhost\n::1 localhost\n";
+  const Options& options = kernel.options();
+  const auto& extra_hosts = attachment_of(options, reader).extra_hosts;
+  for (const auto& [name, address] : extra_hosts) text += address + " " + name + "\n";
+  const auto add_name = [&](const std::string& name) {
+    if (std::ranges::none_of(extra_hosts, [&](const auto& extra) { return extra.first == name; })) text += " " + name;
+  };
   const HostId listed = kernel.has_named_hosts() ? (kernel.host_count() / kStep + 2) * kStep : 0;
   for (HostId host = 0; host < listed; ++host) {
+    if (!share_a_network(options, host, reader)) continue;
     // The only node of a role also has the role's name, as a service of a Compose file does.
     const std::string name = kernel.host_name(host), role = name.substr(0, name.rfind('-'));
     const bool is_alone = name == role + "-0" && kernel.host_name(host + 1) != role + "-1";
-    const std::string own_name = kernel.own_host_name(host);  // the first name is the canonical one
-    text += address_of(host) + " " + (own_name == name ? "" : own_name + " ") + name + (is_alone ? " " + role : "");
-    if (const auto container = kernel.options().containers.find(host); container != kernel.options().containers.end()) {
-      for (const std::string& alias : container->second.aliases) text += " " + alias;
-    }
+    text += Endpoint::of_v4(address_towards(options, host, addresses_of(options, reader).front()), 0).ip_text();
+    if (kernel.own_host_name(host) != name) add_name(kernel.own_host_name(host));  // the first name is the canonical one
+    add_name(name);
+    if (is_alone) add_name(role);
+    if (options.containers.contains(host)) std::ranges::for_each(options.containers.at(host).aliases, add_name);
     text += "\n";
   }
   return text;
@@ -65,7 +73,7 @@ std::string hosts_text(const Kernel& kernel) {
 std::optional<std::string> system_text(FileSystem& files, const Call& call, std::string_view path) {
   if (const auto fixed = fixed_system_texts().find(path); fixed != fixed_system_texts().end()) return std::string(fixed->second);
   if (path == "/proc/cpuinfo") return cpuinfo_text(files.options.cores);
-  if (path == "/etc/hosts") return hosts_text(call.kernel());
+  if (path == "/etc/hosts") return hosts_text(call.kernel(), call.host().id);
   if (path == "/etc/hostname" || path == "/proc/sys/kernel/hostname") return call.kernel().own_host_name(call.host().id) + "\n";
   if (path == "/proc/net/tcp" || path == "/proc/net/udp" || path == "/proc/net/tcp6" || path == "/proc/net/udp6")
     return sockets_text(files, call, path.ends_with('6') ? AF_INET6 : AF_INET, path.starts_with("/proc/net/tcp"));

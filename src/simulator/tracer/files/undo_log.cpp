@@ -12,7 +12,6 @@ namespace {
 constexpr std::size_t kUndoMemoryOfFile = std::size_t{64} << 20;
 /// The same at a truncation or the sync of a range. These search the changes, so a loop of them would otherwise take quadratic time.
 constexpr std::size_t kChangesToSearchMax = 1024;
-constexpr off_t kLargestMappedFile = off_t{256} << 20;
 constexpr off_t kNoLimit = ByteRange().end;
 
 constexpr std::size_t as_size(off_t number) { return static_cast<std::size_t>(number); }
@@ -36,16 +35,9 @@ std::size_t memory_of(const FileChange& change) {
   return sizeof(FileChange) + (change.is_write() ? change.old_bytes.size() : as_size(discarded));
 }
 
-void discard_in(std::string& content, const FileChange& change) {
-  if (change.is_write()) return;
-  const auto at = [&](off_t offset) { return content.begin() + std::min(offset, std::ssize(content)); };
-  std::fill(at(change.bytes.begin), at(change.bytes.end), '\0');
-}
-
 }  // namespace
 
 void UndoLog::before_write(const FoundFile& file, ByteRange bytes, Serial serial, off_t first_hole) {
-  if (too_large_) return;
   forget_given_up(bytes);
   off_t size = file.status.st_size;
   const off_t first = start_of_block(bytes.begin);
@@ -71,7 +63,6 @@ void UndoLog::before_write(const FoundFile& file, ByteRange bytes, Serial serial
 }
 
 void UndoLog::before_discard(const FoundFile& file, FileChange::Kind kind, ByteRange bytes, Serial serial) {
-  if (too_large_) return;
   FileChange change{.kind = kind, .serial = serial, .bytes = bytes, .old_size = file.status.st_size};
   change.written = change.sized = {serial, serial};
   if (bytes.begin < bytes.end) {
@@ -100,25 +91,19 @@ void UndoLog::make_room() {
 }
 
 void UndoLog::drop_oldest() {
-  discard_in(durable_, changes_.front());
+  if (!changes_.front().is_write()) durable_.clear(changes_.front().bytes);
   memory_ -= memory_of(changes_.front());
   changes_.pop_front();
 }
 
-bool UndoLog::follow_mapping(const FoundFile& file) {
-  if (too_large_ || file.status.st_size > kLargestMappedFile) {
-    *this = UndoLog();
-    too_large_ = true;
-    return false;
-  }
-  if (mapped_) return true;
+void UndoLog::follow_mapping(const FoundFile& file) {
+  if (mapped_) return;
   mapped_ = std::make_unique<RealFile>(file.path);
-  durable_ = mapped_->read(0, file.status.st_size);
+  durable_.load(*mapped_, {});
   for (auto change = changes_.rbegin(); change != changes_.rend(); ++change) {
-    durable_.resize(as_size(change->old_size));
-    if (!change->old_bytes.empty()) durable_.replace(as_size(change->bytes.begin), change->old_bytes.size(), change->old_bytes);
+    durable_.clear({.begin = change->old_size});
+    durable_.write(change->bytes.begin, change->old_bytes);
   }
-  return true;
 }
 
 void UndoLog::begin_write_back(Serial now) {
@@ -143,10 +128,8 @@ void UndoLog::drop_durable(const DiskState& one, const DiskState& other) {
 void UndoLog::sync_mapping(ByteRange bytes) {
   if (!mapped_) return;
   while (!changes_.empty()) drop_oldest();
-  const off_t size = mapped_->size();
-  durable_.resize(as_size(size));
-  const off_t length = std::min(bytes.end, size) - bytes.begin;
-  if (length > 0) durable_.replace(as_size(bytes.begin), as_size(length), mapped_->read(bytes.begin, length));
+  durable_.clear({.begin = mapped_->size()});
+  durable_.load(*mapped_, bytes);
 }
 
 void UndoLog::give_up(ByteRange bytes, Serial mark) {
@@ -237,19 +220,23 @@ std::uint64_t UndoLog::undo_changes(const RealFile& file, const Tear& tear, std:
 
 std::uint64_t UndoLog::undo_mapping(const Tear& tear, std::mt19937_64& random, const PowerCut& cut) {
   for (const FileChange& change : changes_) {
-    if (change.is_durable(cut.disk)) discard_in(durable_, change);
+    if (!change.is_write() && change.is_durable(cut.disk)) durable_.clear(change.bytes);
   }
-  const std::string present = mapped_->read(0, mapped_->size());
+  const off_t size = mapped_->size();
+  SparseCopy present;
+  present.load(*mapped_, {});
+  for (const auto& [offset, block] : durable_.blocks) present.blocks.try_emplace(offset, kBlockBytes, '\0');
   std::uint64_t lost = 0;
-  for (off_t at = 0, end = 0; at < std::max(tear.size(), std::ssize(present)); at = end) {
-    // The first write to a block shows wholly or not at all.
-    const bool is_hole = at % kBlockBytes == 0 && is_zeros(padded_part(durable_, at, at + kBlockBytes));
-    end = at + (is_hole ? kBlockBytes : kSector);
-    const std::string now = padded_part(present, at, end);
-    const std::string before = padded_part(durable_, at, end);
-    if (before == now || (cut.torn && at < tear.size() && !tear.has_lost_block(at) && random() % 2 == 0)) continue;
-    mapped_->write(at, before);
-    for (std::size_t i = 0; i < now.size() && as_size(at) + i < present.size(); ++i) lost += before[i] != now[i] ? 1 : 0;
+  for (const auto& [offset, block] : present.blocks) {
+    const std::string durable = durable_.block_at(offset);
+    const off_t unit = is_zeros(durable) ? kBlockBytes : kSector;  // the first write to a block shows wholly or not at all
+    for (off_t at = offset; at < std::min(offset + kBlockBytes, std::max(tear.size(), size)); at += unit) {
+      const std::string now = padded_part(block, at - offset, at - offset + unit),
+                        before = padded_part(durable, at - offset, at - offset + unit);
+      if (before == now || (cut.torn && at < tear.size() && !tear.has_lost_block(at) && random() % 2 == 0)) continue;
+      mapped_->write(at, before);
+      for (std::size_t i = 0; i < now.size() && as_size(at) + i < as_size(size); ++i) lost += before[i] != now[i] ? 1 : 0;
+    }
   }
   return lost;
 }

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "src/simulator/tracer/files/file_change.hpp"
-#include "src/simulator/tracer/files/real_file.hpp"
+#include "src/simulator/tracer/files/sparse_copy.hpp"
 
 namespace clio::tracer {
 
@@ -30,13 +30,12 @@ class UndoLog {
   void before_write(const FoundFile& file, ByteRange bytes, Serial serial, off_t first_hole);
   /// Call this before the file is resized or a hole is punched.
   void before_discard(const FoundFile& file, FileChange::Kind kind, ByteRange bytes, Serial serial);
-  /// Starts tracking a file that programs can modify through mmap(2). Returns false if the file is too large to track, in which case it
-  /// loses no data in a power failure.
-  [[nodiscard]] bool follow_mapping(const FoundFile& file);
+  /// Starts tracking a file that programs can modify through mmap(2).
+  void follow_mapping(const FoundFile& file);
 
-  /// True if the caller must commit the disk's journal, so that changes that this log cannot undo become durable. This happens if the file
-  /// is too large to track, or if make_room() has dropped a resize or a block allocation since the last call.
-  [[nodiscard]] bool take_overflow() { return std::exchange(has_dropped_size_, false) || too_large_; }
+  /// True if the caller must commit the disk's journal, so that changes that this log cannot undo become durable. This happens if
+  /// make_room() has dropped a resize or a block allocation since the last call.
+  [[nodiscard]] bool take_overflow() { return std::exchange(has_dropped_size_, false); }
 
   /// Records that ext4 begins to write the file back. At this point, ext4 enters the file's new size in its journal.
   void begin_write_back(Serial now);
@@ -69,9 +68,9 @@ class UndoLog {
   [[nodiscard]] bool is_placed(off_t block) const;
 
   /// True if the file has been memory-mapped, so that programs can write to it without the tracer noticing.
-  [[nodiscard]] bool is_mapped() const { return mapped_ || too_large_; }
+  [[nodiscard]] bool is_mapped() const { return mapped_ != nullptr; }
   [[nodiscard]] bool is_dirty() const { return !changes_.empty() || (mapped_ && own_links(mapped_->status()) > 0); }
-  [[nodiscard]] bool is_needed() const { return is_dirty() || !given_up_.empty() || too_large_; }
+  [[nodiscard]] bool is_needed() const { return is_dirty() || !given_up_.empty(); }
 
  private:
   struct Piece {
@@ -94,8 +93,7 @@ class UndoLog {
   /// The open file, if programs have memory-mapped it; otherwise null. For a mapped file, a power failure restores the content from
   /// `durable_`, and uses `changes_` only to restore the size.
   std::unique_ptr<RealFile> mapped_;
-  std::string durable_;
-  bool too_large_ = false;
+  SparseCopy durable_;
   bool has_dropped_size_ = false;
 };
 

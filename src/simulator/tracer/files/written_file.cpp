@@ -7,6 +7,8 @@
 #include <cerrno>
 #include <sstream>
 
+#include "src/simulator/tracer/kernel.hpp"
+
 namespace clio::tracer {
 namespace {
 
@@ -55,12 +57,18 @@ WrittenFile::~WrittenFile() {
 
 WrittenFile* WrittenFile::at(const Call& call, int descriptor) { return dynamic_cast<WrittenFile*>(call.description(descriptor).get()); }
 
+Outcome WrittenFile::read(Call& call, const Buffers& /*into*/) {
+  files_.reads_back(call, key, path_);
+  return pass();
+}
+
 ByteRange WrittenFile::admit(Call& call, const WriteRequest& request) {
   const Buffers& from = request.from;
   if ((flags & O_DIRECT) != 0 && (request.offset.value_or(0) % kSector != 0 || !std::all_of(from.begin(), from.end(), is_aligned)))
     throw Failure{EINVAL};
   const auto length = static_cast<off_t>(size_of(from));
   if (length > 0) files_.modified(call, key, call.path_of(request.descriptor));
+  if (disk == nullptr && call.kernel().has_sent(call.host().id)) files_.outside_data.note(call.host().id, key, OutsideData::State::written);
   if (disk == nullptr || request.offset.value_or(0) < 0) return {0, length};
   const FoundFile file = place_of_descriptor(call, request.descriptor).file();
   // On Linux even pwrite(2) appends to a file that has O_APPEND.

@@ -32,7 +32,7 @@ class WrittenFile final : public Description {
 
   [[nodiscard]] unsigned events() const override { return POLLIN | POLLOUT; }
   [[nodiscard]] mode_t type() const override { return S_IFREG; }
-  [[nodiscard]] Outcome read(Call& /*call*/, const Buffers& /*into*/) override { return pass(); }
+  [[nodiscard]] Outcome read(Call& call, const Buffers& into) override;
   [[nodiscard]] Outcome write(Call& call, const Buffers& from) override { return write_at(call, {call.integer(0), from}); }
 
   /// Handles a whole write call, including any sync.

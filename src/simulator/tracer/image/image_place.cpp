@@ -42,8 +42,12 @@ Place provided_place(FileSystem& files, const Call& call, const Root& root, cons
   return std::move(*place);
 }
 
-bool is_open_on_host(const Call& call, const std::string& real) {
-  for (const Process* process : call.kernel().processes().of(call.host())) {
+constexpr const char* kHowToGetACopy = "; start with an empty file, or let the entrypoint run touch on the file";
+
+}  // namespace
+
+bool is_open_in(const std::vector<Process*>& processes, const std::string& real) {
+  for (const Process* process : processes) {
     if (process->status) continue;
     std::error_code ended;
     for (const auto& descriptor : std::filesystem::directory_iterator("/proc/" + std::to_string(process->real_id) + "/fd", ended)) {
@@ -53,14 +57,10 @@ bool is_open_on_host(const Call& call, const std::string& real) {
   return false;
 }
 
-constexpr const char* kHowToGetACopy = "; start with an empty file, or let the entrypoint run touch on the file";
-
-}  // namespace
-
 void require_no_reader_of_original(FileSystem& files, const Call& call, const std::string& real) {
   Root* const root = files.root_of(call.host().id);
   const std::string original = root == nullptr ? "" : root->take_original_of(real);
-  if (original.empty() || !is_open_on_host(call, original)) return;
+  if (original.empty() || !is_open_in(call.kernel().processes().of(call.host()), original)) return;
   throw Error("a program writes " + files.seen_path(call.host().id, real) +
               " while it is open for reading. The file comes from the image or a mount, so the reader would miss the change" +
               kHowToGetACopy);
@@ -88,7 +88,13 @@ Root::Resolved resolve_in_image(FileSystem& files, const Call& call, int folder,
     if (start.empty()) throw Failure{ENOENT};
     start += '/';
   }
-  return root.resolve(start + path, links, use, [&](const std::string& seen) { return process_link(files, call, root, seen); });
+  try {
+    return root.resolve(start + path, links, use, [&](const std::string& seen) { return process_link(files, call, root, seen); });
+  } catch (const Failure&) {
+    const std::string seen = std::filesystem::path(start + path).lexically_normal();
+    use == Use::opens ? files.shared_mounts.opens(root, seen, "", O_RDONLY) : files.shared_mounts.misses(root, seen);
+    throw;
+  }
 }
 
 Place place_in_image(FileSystem& files, const Call& call, int folder, const std::string& path, Links links, Use use) {
@@ -96,6 +102,8 @@ Place place_in_image(FileSystem& files, const Call& call, int folder, const std:
   if (resolved.real.empty()) return provided_place(files, call, *files.root_of(call.host().id), resolved.seen, links, use);
   if (is_jvm_counters(resolved.seen)) return Place::hidden();
   Place place{.path = resolved.real + resolved.ending, .rewritten = true, .outside = resolved.real};
+  place.seen = resolved.seen;
+  place.is_read_only = files.root_of(call.host().id)->is_read_only(resolved.seen);
   place.look(Links::keep);
   return place;
 }

@@ -34,8 +34,10 @@ int allow_access(int ruleset, const std::string& path, std::uint64_t access) {
 
 }  // namespace
 
+long landlock_version() { return ::syscall(SYS_landlock_create_ruleset, nullptr, 0, LANDLOCK_CREATE_RULESET_VERSION); }
+
 WriteBarrier::WriteBarrier(const std::vector<std::string>& folders) {
-  const long version = ::syscall(SYS_landlock_create_ruleset, nullptr, 0, LANDLOCK_CREATE_RULESET_VERSION);
+  const long version = landlock_version();
   if (version < 2) return;
   landlock_ruleset_attr handled{};
   handled.handled_access_fs = kLandlockChanges | (version >= 3 ? kLandlockTruncate : 0);

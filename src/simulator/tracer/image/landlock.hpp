@@ -5,6 +5,9 @@
 
 namespace clio::tracer {
 
+/// Returns the version of the kernel's Landlock interface, or a number below 1 if Landlock is missing or disabled.
+[[nodiscard]] long landlock_version();
+
 /// A Landlock ruleset that allows changes only below certain directories. It is a second barrier behind the translation of paths.
 class WriteBarrier {
  public:

@@ -54,9 +54,9 @@ FileStatus status_of_entry(const std::string& path) {
 }  // namespace
 
 Root::Root(const Container& container, std::string layer, std::map<std::string, std::string> windows, Hooks hooks)
-    : container_(container), layer_(std::move(layer)), windows_(std::move(windows)), hooks_(std::move(hooks)) {
+    : container_(container), layer_(std::move(layer)), given_windows_(std::move(windows)), hooks_(std::move(hooks)) {
   origins_ = {{layer_, ""}, {container.image, ""}};
-  for (const auto& [seen, real] : windows_) origins_[real] = seen;
+  for (const auto& [seen, real] : given_windows_) origins_[real] = seen;
 }
 
 std::string Root::lower_file_of(const std::string& entry) {
@@ -70,10 +70,10 @@ Root::Step Root::step_into(const Step& folder, const std::string& name) const {
   Step step{.kind = folder.kind, .seen = folder.seen + "/" + name, .real = folder.real + "/" + name};
   if (is_within(step.seen, "/proc") || is_within(step.seen, "/sys")) return {.kind = Step::Kind::system, .seen = step.seen, .real = ""};
   if (is_provided_by_simulator(step.seen)) return {.kind = Step::Kind::system, .seen = step.seen, .real = "", .mode = S_IFREG};
-  if (const auto window = windows_.find(step.seen); window != windows_.end()) return {.seen = step.seen, .real = window->second};
+  if (const auto window = windows_.find(step.seen); window != windows_.end()) step = {.seen = step.seen, .real = window->second};
 
   FileStatus status{};
-  const bool is_hidden = folder.kind == Step::Kind::lower && hooks_.is_hidden(step.real);
+  const bool is_hidden = step.kind == Step::Kind::lower && hooks_.is_hidden(step.real);
   if (is_hidden || ::lstat(step.real.c_str(), &status) != 0) {
     if (!is_hidden && errno != ENOENT) throw Failure{errno};
     step.kind = Step::Kind::missing;
@@ -134,9 +134,9 @@ Root::Resolved Root::resolve(const std::string& path, Links links, Use use, cons
   const bool needs_layer = use == Use::opens ? S_ISDIR(last.mode) || is_empty_file : use != Use::reads;
   if (needs_layer) {
     for (std::size_t i = 1; i < steps.size(); ++i) {
-      const bool is_window = windows_.contains(steps[i].seen);
+      const auto window = windows_.find(steps[i].seen);
       if (steps[i].kind == Step::Kind::lower) copy_up(steps[i]);
-      if (!is_window) steps[i].real = steps[i - 1].real + steps[i].seen.substr(steps[i - 1].seen.size());
+      steps[i].real = window != windows_.end() ? window->second : steps[i - 1].real + steps[i].seen.substr(steps[i - 1].seen.size());
     }
   }
   Resolved resolved{.seen = last.seen.empty() ? "/" : last.seen, .real = last.real};
@@ -163,7 +163,9 @@ std::optional<std::string> Root::seen(std::string_view real) const {
 
 std::vector<std::string> Root::writable_folders() const {
   std::vector<std::string> folders{layer_};
-  for (const auto& [seen, real] : windows_) folders.push_back(real);
+  for (const auto& [seen, real] : windows_) {
+    if (!is_within(real, layer_)) folders.push_back(real);
+  }
   return folders;
 }
 
@@ -174,6 +176,21 @@ bool Root::is_writable(std::string_view real) const {
 bool Root::are_on_one_device(std::string_view one, std::string_view other) const {
   return std::ranges::all_of(writable_folders(),
                              [&](const std::string& folder) { return is_within(one, folder) == is_within(other, folder); });
+}
+
+const Mount* Root::mount_around(std::string_view seen) const {
+  const auto found = std::find_if(mounts_.rbegin(), mounts_.rend(), [&](const Mount& one) { return is_within(seen, one.target); });
+  return found == mounts_.rend() ? nullptr : &*found;
+}
+
+bool Root::is_read_only(const std::string& seen) const {
+  if (const Mount* const around = mount_around(seen)) return around->is_read_only;
+  return container_.is_read_only && !is_within(seen, "/dev") && !is_within(seen, kDataFolder);
+}
+
+std::string Root::source_of(const std::string& seen) const {
+  const Mount* const around = mount_around(seen);
+  return around == nullptr || around->source.empty() ? "" : around->source + seen.substr(around->target.size());
 }
 
 std::string Root::take_original_of(const std::string& real) {
@@ -237,6 +254,7 @@ std::string Root::make_folders(const std::string& seen) {
 
 /// Returns "" if the mount begins as an empty directory.
 std::string Root::lower_file_for(const Mount& mount) try {
+  if (mount.type != Mount::Type::copy) return "";
   if (!mount.source.empty()) return resolved_path(mount.source);
   const Step found = walk(mount.target, Links::follow, {}).back();
   return found.kind == Step::Kind::lower ? found.real : "";
@@ -244,26 +262,65 @@ std::string Root::lower_file_for(const Mount& mount) try {
   return "";
 }
 
-void Root::mount(const std::string& lower, const std::string& target) try {
+void Root::mount(const std::string& lower, Mount given) try {
+  const std::string& target = given.target;
   (void)make_folders(std::filesystem::path(target).parent_path());
   const Resolved place = resolve(target, Links::follow, Use::writes);
   if (windows_.contains(place.seen)) return;  // each host already has its own
   if (place.real.empty()) throw Error("cannot mount " + target + ", because the simulator provides that file; remove the mount");
   if (place.real == layer_ || !is_within(place.real, layer_)) throw Failure{EBUSY};
   std::filesystem::remove_all(place.real);
+  std::error_code unreadable;
+  if (!given.source.empty()) given.source = std::filesystem::weakly_canonical(std::filesystem::absolute(given.source), unreadable);
+  mounts_.emplace_back(given).target = place.seen;
   if (lower.empty()) return add_folder(place.real, 0755);
   add_link(place.real, std::string(kMarkerPrefix) + lower);
   origins_.try_emplace(lower, place.seen);
 } catch (const Failure& failure) {
-  throw Error("cannot mount " + target + " in the image " + container_.image_name + ": " + std::strerror(failure.error));
+  throw Error("cannot mount " + given.target + " in the image " + container_.image_name + ": " + std::strerror(failure.error));
+}
+
+void Root::add_windows_of_mounts() {
+  for (std::size_t i = 0; i < mounts_.size(); ++i) {
+    const std::string& seen = mounts_[i].target;
+    const Mount* const outer = mount_around(seen.substr(0, seen.rfind('/')));
+    if (outer != nullptr && outer->type == Mount::Type::tmpfs) windows_[seen] = layer_ + seen;
+    if (mounts_[i].type != Mount::Type::tmpfs) continue;
+    windows_[seen] = hooks_.tmpfs_folder(i);
+    origins_[windows_[seen]] = seen;
+  }
+}
+
+/// Creates the directories that lead to the windows in `folder`, and an entry for each window, so that listings show it.
+void Root::show_windows(const std::string& folder) {
+  for (const auto& [seen, real] : windows_) {
+    if (!seen.starts_with(folder + "/")) continue;
+    const std::filesystem::path window = seen;
+    const std::string entry = make_folders(window.parent_path()) + "/" + window.filename().string();
+    if (FileStatus status{}; ::lstat(entry.c_str(), &status) == 0) continue;
+    folder.empty() ? add_folder(entry, 0755) : add_link(entry, std::string(kMarkerPrefix) + real);  // a mount may be a file
+  }
+}
+
+void Root::empty_tmpfs_mounts() try {
+  for (const Mount& one : mounts_) {
+    if (one.type != Mount::Type::tmpfs) continue;
+    empty_folder(windows_.at(one.target));
+    show_windows(one.target);
+  }
+} catch (const Failure& failure) {
+  throw Error("cannot mount a tmpfs in the image " + container_.image_name + ": " + std::strerror(failure.error));
 }
 
 void Root::lay_out() try {
+  windows_ = given_windows_;
+  mounts_.clear();
   require_of_layer(::chmod(layer_.c_str(), 0755) == 0, layer_);
   originals_.clear();
   add_markers(layer_, container_.image);
-  std::multimap<std::string, std::string> lower_by_target;  // a directory sorts before the mounts inside it
-  for (const Mount& one : container_.mounts) lower_by_target.emplace(one.target, lower_file_for(one));
+  std::multimap<std::ptrdiff_t, std::pair<std::string, Mount>> lower_by_depth;  // Docker also mounts in this order
+  for (const Mount& one : container_.mounts)
+    lower_by_depth.emplace(std::ranges::count(one.target, '/'), std::pair(lower_file_for(one), one));
 
   for (const char* folder : {"/dev", "/proc", "/sys"}) {
     std::filesystem::remove_all(layer_ + folder);
@@ -274,13 +331,11 @@ void Root::lay_out() try {
   add_link(layer_ + "/dev/stdout", "/proc/self/fd/1");
   add_link(layer_ + "/dev/stderr", "/proc/self/fd/2");
   if (walk("/etc", Links::follow, {}).back().kind == Step::Kind::missing) (void)make_folders("/etc");
-  for (const auto& [seen, real] : windows_) {
-    const std::filesystem::path window = seen;
-    const std::string entry = make_folders(window.parent_path()) + "/" + window.filename().string();
-    if (::access(entry.c_str(), F_OK) != 0) add_folder(entry, 0755);  // so that listings show it
-  }
+  show_windows("");
   for (const std::string& folder : container_.folders) (void)make_folders(folder);
-  for (const auto& [target, lower] : lower_by_target) mount(lower, target);
+  for (const auto& [depth, lower] : lower_by_depth) mount(lower.first, lower.second);
+  add_windows_of_mounts();
+  empty_tmpfs_mounts();
 } catch (const Failure& failure) {
   throw Error("cannot use the image " + container_.image_name + " as a root directory: " + std::strerror(failure.error));
 }

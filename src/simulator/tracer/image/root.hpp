@@ -23,6 +23,8 @@ class Root {
     std::function<void(const FileStatus& file, const FoundFile* original)> created;
     /// True for a lower file, given by its real path, that programs must not see.
     std::function<bool(const std::string& path)> is_hidden;
+    /// Returns the real directory for the tmpfs mount with this number, and creates it if necessary.
+    std::function<std::string(std::size_t number)> tmpfs_folder;
   };
   /// If the seen path is a link in /proc, returns the seen path of its target, or "" if the target has none. Otherwise returns nullopt.
   using ProcessLinks = std::function<std::optional<std::string>(const std::string& seen)>;
@@ -39,6 +41,8 @@ class Root {
 
   /// Fills the layer with references to the image and the mounts. Files that the layer already has are kept. Throws Error.
   void lay_out();
+  /// Removes all files from the tmpfs mounts.
+  void empty_tmpfs_mounts();
   /// Creates a directory and its parents, and returns its real path. Throws Failure.
   std::string make_folders(const std::string& seen);
 
@@ -58,6 +62,9 @@ class Root {
   /// True if the real path is in the layer or in a window.
   [[nodiscard]] bool is_writable(std::string_view real) const;
   [[nodiscard]] std::vector<std::string> writable_folders() const;
+  /// These take a seen path without links. source_of() returns the file on the machine that it is a copy of, or "" outside bind mounts.
+  [[nodiscard]] bool is_read_only(const std::string& seen) const;
+  [[nodiscard]] std::string source_of(const std::string& seen) const;
   [[nodiscard]] const Container& container() const { return container_; }
 
   /// If an entry of the layer only refers to a lower file, returns the real path of that file. Otherwise returns "".
@@ -79,12 +86,19 @@ class Root {
   void add_markers(const std::string& folder, const std::string& lower) const;
   void add_link(const std::string& entry, const std::string& target) const;
   void add_folder(const std::string& entry, mode_t mode) const;
-  void mount(const std::string& lower, const std::string& target);
+  void mount(const std::string& lower, Mount given);
+  /// Returns the innermost mount that contains the seen path, or null.
+  [[nodiscard]] const Mount* mount_around(std::string_view seen) const;
+  void add_windows_of_mounts();
+  void show_windows(const std::string& folder);
   [[nodiscard]] std::string lower_file_for(const Mount& mount);
 
   const Container& container_;
   const std::string layer_;
-  const std::map<std::string, std::string> windows_;
+  const std::map<std::string, std::string> given_windows_;
+  /// Also the tmpfs mounts, and the mounts inside them, which lead back into the layer.
+  std::map<std::string, std::string> windows_;
+  std::vector<Mount> mounts_;  ///< without links in their sources and targets; a later mount covers an earlier one
   const Hooks hooks_;
   std::map<std::string, std::string> originals_;             ///< for take_original_of()
   std::map<std::string, std::string, std::less<>> origins_;  ///< maps real files and directories to their seen paths; "" is the root

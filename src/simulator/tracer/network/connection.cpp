@@ -147,7 +147,8 @@ void Connection::transmit(End& from) {
   while (!from.unsent.empty() && !from.waits_to_send) {
     Segment& segment = from.unsent.front();
     const bool is_syn = segment.kind == Packet::Kind::connect;
-    if (is_syn) to.host = wire_.ports_of(from.host).tcp.host_of(from.address, to.address, from.host);
+    if (is_syn)
+      to.host = host_at(wire_.options, to.address).value_or(wire_.ports_of(from.host).tcp.host_of(from.address, to.address, from.host));
     if (from.host == to.host) {
       const Segment prompt = std::move(segment);
       from.unsent.pop_front();

@@ -18,11 +18,6 @@ constexpr std::size_t kV4Offset = kMappedPrefix.size();
 
 }  // namespace
 
-std::string address_of(HostId host) {
-  const std::string text = Endpoint::of_host(host, 0).text();
-  return text.substr(0, text.find(':'));
-}
-
 int family_of(std::string_view name) {
   if (name.size() < sizeof(sa_family_t)) throw Failure{EINVAL};
   return from_raw_bytes<sa_family_t>(name);
@@ -34,8 +29,8 @@ Endpoint Endpoint::wildcard(int family) {
   return any;
 }
 
-Endpoint Endpoint::of_host(HostId host, std::uint16_t with_port) {
-  return parse(raw_bytes(sockaddr_in{.sin_family = AF_INET, .sin_port = htons(with_port), .sin_addr = {htonl(ip_of(host))}}));
+Endpoint Endpoint::of_v4(std::uint32_t address, std::uint16_t with_port) {
+  return parse(raw_bytes(sockaddr_in{.sin_family = AF_INET, .sin_port = htons(with_port), .sin_addr = {htonl(address)}}));
 }
 
 Endpoint Endpoint::parse(std::string_view name) {
@@ -63,11 +58,7 @@ bool Endpoint::is_wildcard() const { return ip == wildcard(is_v4() ? AF_INET : A
 
 bool Endpoint::is_local() const { return is_wildcard() || (is_v4() ? ip[kV4Offset] == IN_LOOPBACKNET : ip == loopback(0).ip); }
 
-std::optional<HostId> Endpoint::host() const {
-  const std::uint32_t number = ntohl(from_raw_bytes<sockaddr_in>(name(AF_INET)).sin_addr.s_addr);
-  if (!is_v4() || (number & kHostsNetmask) != kHostsNetwork || number < ip_of(0)) return std::nullopt;
-  return number - ip_of(0);
-}
+std::uint32_t Endpoint::v4() const { return ntohl(from_raw_bytes<sockaddr_in>(name(AF_INET)).sin_addr.s_addr); }
 
 Endpoint Endpoint::loopback(std::uint16_t with_port) const {
   Endpoint local = wildcard(is_v4() ? AF_INET : AF_INET6);
@@ -88,11 +79,12 @@ std::string Endpoint::name(int family) const {
   return raw_bytes(address);
 }
 
-std::string Endpoint::text() const {
+std::string Endpoint::ip_text() const {
   std::array<char, INET6_ADDRSTRLEN> buffer{};
   inet_ntop(is_v4() ? AF_INET : AF_INET6, &ip[is_v4() ? kV4Offset : 0], buffer.data(), buffer.size());
-  const std::string address = buffer.data();
-  return (is_v4() ? address : "[" + address + "]") + ":" + std::to_string(port);
+  return buffer.data();
 }
+
+std::string Endpoint::text() const { return (is_v4() ? ip_text() : "[" + ip_text() + "]") + ":" + std::to_string(port); }
 
 }  // namespace clio::tracer

@@ -10,7 +10,7 @@
 
 namespace clio::tracer {
 
-/// The network 10.0.0.0/16, in native byte order. The simulated hosts get their addresses from it if Options::host_names is set.
+/// The network 10.0.0.0/16, in native byte order. Hosts with names usually get their addresses from it (addresses.hpp).
 inline constexpr std::uint32_t kHostsNetwork = 0x0a00'0000, kHostsNetmask = 0xffff'0000;
 [[nodiscard]] constexpr std::uint32_t ip_of(HostId host) { return kHostsNetwork + 1 + host; }
 
@@ -21,8 +21,8 @@ struct Endpoint {
 
   /// 0.0.0.0 or ::, with port 0.
   [[nodiscard]] static Endpoint wildcard(int family);
-  /// Returns the address of a host in a run that sets Options::host_names.
-  [[nodiscard]] static Endpoint of_host(HostId host, std::uint16_t with_port);
+  /// `address` is in native byte order.
+  [[nodiscard]] static Endpoint of_v4(std::uint32_t address, std::uint16_t with_port);
   /// Reads a sockaddr_in or a sockaddr_in6. Throws Failure{EINVAL} if it is too short, and Failure{EAFNOSUPPORT} if it is neither.
   [[nodiscard]] static Endpoint parse(std::string_view name);
 
@@ -30,12 +30,14 @@ struct Endpoint {
   [[nodiscard]] bool is_wildcard() const;
   /// True for a loopback address (127.0.0.0/8 or ::1) or a wildcard address. These exist on every host.
   [[nodiscard]] bool is_local() const;
-  /// The inverse of of_host(): returns the host number for this address, even if that host does not exist.
-  [[nodiscard]] std::optional<HostId> host() const;
+  /// The inverse of of_v4().
+  [[nodiscard]] std::uint32_t v4() const;
   /// Returns 127.0.0.1 or ::1, whichever has the IP version of this address, with the given port.
   [[nodiscard]] Endpoint loopback(std::uint16_t with_port) const;
   /// Returns the sockaddr that a socket of this family reports.
   [[nodiscard]] std::string name(int family) const;
+  /// "127.0.0.1" or "::1".
+  [[nodiscard]] std::string ip_text() const;
   /// "127.0.0.1:80" or "[::1]:80".
   [[nodiscard]] std::string text() const;
 

@@ -10,7 +10,7 @@
 #include <cerrno>
 
 #include "src/simulator/tracer/kernel.hpp"
-#include "src/simulator/tracer/network/endpoint.hpp"
+#include "src/simulator/tracer/network/addresses.hpp"
 #include "src/simulator/tracer/network/raw_bytes.hpp"
 
 namespace clio::tracer {
@@ -47,16 +47,17 @@ std::vector<Interface> interfaces_of(const Call& call) {
                                      .netmask = IN_CLASSA_NET,
                                      .hardware_address = std::string(ETH_ALEN, '\0')}};
   if (!call.kernel().has_named_hosts()) return interfaces;
-  const std::uint32_t address = ip_of(call.host().id);
-  interfaces.push_back({.name = "eth0",
-                        .index = 2,
-                        .mtu = ETH_DATA_LEN,
-                        .type = ARPHRD_ETHER,
-                        .flags = IFF_UP | IFF_BROADCAST | IFF_RUNNING,
-                        .address = address,
-                        .netmask = kHostsNetmask,
-                        .broadcast = address | ~kHostsNetmask,
-                        .hardware_address = std::string{2, 0} + raw_bytes(htonl(address))});  // 2 marks it as locally administered
+  for (const std::uint32_t address : addresses_of(call.kernel().options(), call.host().id)) {
+    interfaces.push_back({.name = "eth" + std::to_string(interfaces.size() - 1),
+                          .index = static_cast<int>(interfaces.size()) + 1,
+                          .mtu = ETH_DATA_LEN,
+                          .type = ARPHRD_ETHER,
+                          .flags = IFF_UP | IFF_BROADCAST | IFF_RUNNING,
+                          .address = address,
+                          .netmask = kHostsNetmask,
+                          .broadcast = address | ~kHostsNetmask,
+                          .hardware_address = std::string{2, 0} + raw_bytes(htonl(address))});  // 2 marks it as locally administered
+  }
   return interfaces;
 }
 

@@ -7,10 +7,10 @@
 namespace clio::tracer {
 namespace {
 
-/// The host that has this address on eth0, if there is one.
+/// The host that has this address on an interface, if there is one.
 std::optional<HostId> owner_of_address(const Kernel& kernel, const Endpoint& address) {
-  const std::optional<HostId> host = address.host();
-  return kernel.has_named_hosts() && host && *host < kernel.host_count() ? host : std::nullopt;
+  const std::optional<HostId> host = host_at(kernel.options(), address);
+  return host && *host < kernel.host_count() ? host : std::nullopt;
 }
 
 std::string outside_the_run(const Kernel& kernel, const Endpoint& address) {
@@ -55,15 +55,12 @@ bool InternetSocket::set_option(int level, int name, std::string_view value) {
   return true;
 }
 
-Endpoint InternetSocket::destination(Call& call, std::string_view name) const {
+Endpoint InternetSocket::destination(const Call& call, std::string_view name) const {
   const Endpoint to = Endpoint::parse(name);
   // An IPv6 datagram socket also takes a sockaddr_in.
   if (family_of(name) != domain_ && (domain_ == AF_INET || is_stream())) throw Failure{domain_ == AF_INET ? EAFNOSUPPORT : EINVAL};
   const std::optional<HostId> owner = owner_of_address(call.kernel(), to);
-  if (!to.is_local() && !owner) {
-    call.remark("tries to reach " + outside_the_run(call.kernel(), to));
-    throw Failure{ENETUNREACH};
-  }
+  if (!to.is_local() && !to.is_v4()) throw Failure{ENETUNREACH};  // no host has a route for IPv6
   const bool is_dual = binding_.at.is_wildcard() && !binding_.at.is_v4() && !binding_.v6_only;
   if (!is_dual && to.is_v4() != binding_.at.is_v4()) throw Failure{to.is_v4() ? ENETUNREACH : EAFNOSUPPORT};
   // Linux routes no packet from a loopback address through another interface (__mkroute_output in net/ipv4/route.c).
@@ -71,9 +68,23 @@ Endpoint InternetSocket::destination(Call& call, std::string_view name) const {
   return to.is_wildcard() ? to.loopback(to.port) : to;
 }
 
+Endpoint InternetSocket::reachable(const Call& call, const Endpoint& to) const {
+  if (to.is_local()) return to;
+  const std::optional<HostId> owner = owner_of_address(call.kernel(), to);
+  if (owner && share_a_network(wire_.options, *owner, binding_.host)) return to;
+  for (const auto& [name, address] : attachment_of(wire_.options, binding_.host).extra_hosts) {
+    if (owner || address != to.ip_text()) continue;
+    throw WrongSetup(call.kernel().host_name(binding_.host) + " tries to reach " + name + " (" + to.text() +
+                     "), which its extra_hosts place outside the simulated network; use a service's name and container port instead");
+  }
+  call.remark("tries to reach " + outside_the_run(call.kernel(), to) + (owner ? ", which is in another network" : ""));
+  throw Failure{ENETUNREACH};
+}
+
 Endpoint InternetSocket::source(const Endpoint& to) const {
   if (!binding_.at.is_wildcard()) return binding_.at;
-  return to.is_local() ? to.loopback(binding_.at.port) : Endpoint::of_host(binding_.host, binding_.at.port);
+  if (to.is_local() || !wire_.has_named_hosts) return to.loopback(binding_.at.port);
+  return Endpoint::of_v4(address_towards(wire_.options, binding_.host, to.v4()), binding_.at.port);
 }
 
 void InternetSocket::ensure_port(int error) {

@@ -17,9 +17,10 @@ class InternetSocket : public Socket {
   [[nodiscard]] bool set_option(int level, int name, std::string_view value) override;
 
  protected:
-  /// Converts the sockaddr `name` to a destination. Throws Failure. An address that belongs to no simulated host causes ENETUNREACH and a
-  /// warning.
-  [[nodiscard]] Endpoint destination(Call& call, std::string_view name) const;
+  /// Converts the sockaddr `name` to a destination, which may be unreachable. Throws Failure.
+  [[nodiscard]] Endpoint destination(const Call& call, std::string_view name) const;
+  /// Returns `to`. If the host cannot reach that address, warns and throws Failure{ENETUNREACH}.
+  [[nodiscard]] Endpoint reachable(const Call& call, const Endpoint& to) const;
   /// Returns the source address of this socket's packets to `to`.
   [[nodiscard]] Endpoint source(const Endpoint& to) const;
   /// Binds an ephemeral port unless the socket already has a port. Throws Failure{error} if none is free.

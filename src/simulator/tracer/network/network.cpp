@@ -12,9 +12,10 @@ namespace {
 class SimulatedNetwork final : public Network {
  public:
   SimulatedNetwork(Agenda& agenda, const Options& options)
-      : wire_{agenda, {}, options.arrived, options.stays, KeptPackets(agenda, options), !options.host_names.empty()} {
+      : wire_{agenda, options, {}, options.arrived, options.stays, KeptPackets(agenda, options), !options.host_names.empty()} {
     wire_.fate = [this, of_network = options.fate](const Packet& packet) {
       if (silent_.contains(packet.from)) return Fate{.lost = true};
+      if (!packet.bytes.empty()) senders_.insert(packet.from);
       Fate fate = of_network ? of_network(packet) : Fate{};
       fate.lost = fate.lost || silent_.contains(packet.to);
       return fate;
@@ -66,7 +67,10 @@ class SimulatedNetwork final : public Network {
   void lose_in_flight(HostId from, HostId to) override { ++wire_.link_epochs[{from, to}]; }
   void ask_again() override { wire_.kept.ask_again(); }
 
+  [[nodiscard]] bool has_sent(HostId host) const override { return senders_.contains(host); }
+
   void set_silent(HostId host, bool silent) override {
+    senders_.erase(host);
     if (!silent) return void(silent_.erase(host));
     silent_.insert(host);
     for (const std::weak_ptr<Connection>& one : wire_.connections) {
@@ -75,7 +79,7 @@ class SimulatedNetwork final : public Network {
   }
 
  private:
-  std::set<HostId> silent_;
+  std::set<HostId> silent_, senders_;
   Wire wire_;
 };
 

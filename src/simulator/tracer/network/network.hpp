@@ -9,7 +9,7 @@
 namespace clio::tracer {
 
 /// The simulated network, with all sockets of a run. No socket exists in the real kernel. This object must outlive every Description, and
-/// the Agenda must outlive this object.
+/// the Agenda and the Options must outlive this object.
 class Network {
  public:
   [[nodiscard]] static std::unique_ptr<Network> make(Agenda& agenda, const Options& options);
@@ -26,6 +26,8 @@ class Network {
   virtual void ask_again() = 0;
   /// Disconnects or reconnects a host. A silent host loses its connections without notifying its peers, and sends and receives no packets.
   virtual void set_silent(HostId host, bool silent) = 0;
+  /// True if the host has sent data to another host since it was last reconnected.
+  [[nodiscard]] virtual bool has_sent(HostId host) const = 0;
   /// See Machines::lose_in_flight().
   virtual void lose_in_flight(HostId from, HostId to) = 0;
 };

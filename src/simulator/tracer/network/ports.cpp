@@ -72,7 +72,6 @@ const Binding* Ports::receiver(const Endpoint& from, const Endpoint& to) const {
 }
 
 HostId Ports::host_of(const Endpoint& from, const Endpoint& to, HostId sender) const {
-  if (const std::optional<HostId> host = to.host()) return *host;
   if (const Binding* binding = receiver(from, to)) return binding->host;
   if (const auto found = assigned_.find(to.port); found != assigned_.end()) return found->second;
   const auto found = last_bound_by_.find(to.port);

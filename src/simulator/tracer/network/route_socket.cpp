@@ -24,7 +24,7 @@ std::string route_attribute(std::uint16_t type, std::string_view value) {
   return bytes;
 }
 
-std::string terminated_name(const Interface& interface) { return std::string(interface.name) + '\0'; }
+std::string terminated_name(const Interface& interface) { return interface.name + '\0'; }
 
 std::string link_record(const Interface& interface) {
   const std::string broadcast(interface.hardware_address.size(), interface.broadcast == 0 ? '\0' : '\xff');

@@ -49,7 +49,7 @@ class TcpSocket final : public InternetSocket {
     }
     if (end_ != nullptr && connect_pending_) return result_of_connect();
     if (end_ != nullptr || listens()) return -EISCONN;
-    const Endpoint to = destination(call, name);
+    const Endpoint to = reachable(call, destination(call, name));
     ensure_port(EADDRNOTAVAIL);
     const std::shared_ptr<Connection> connection = Connection::open(wire_, binding_.host, source(to), to);
     attach(connection, connection->client());

@@ -71,7 +71,7 @@ class UdpSocket final : public InternetSocket {
     if (family_of(name) == AF_UNSPEC) {
       binding_.peer.reset();
     } else {
-      binding_.peer = destination(call, name);
+      binding_.peer = destination(call, name);  // it sends nothing, and programs do it to learn their own address
       ensure_port(EAGAIN);
     }
     return 0;
@@ -89,7 +89,8 @@ class UdpSocket final : public InternetSocket {
   [[nodiscard]] bool connected() const override { return binding_.peer.has_value(); }
 
   long try_send(Call& call, SocketMessage& message, std::size_t /*done*/) override {
-    const std::optional<Endpoint> to = message.name.empty() ? binding_.peer : destination(call, message.name);
+    std::optional<Endpoint> to = message.name.empty() ? binding_.peer : destination(call, message.name);
+    if (to) to = reachable(call, *to);
     ensure_port(EAGAIN);
     if (!to) return -EDESTADDRREQ;
     if (to->port == 0) return -EINVAL;
@@ -128,7 +129,7 @@ class UdpSocket final : public InternetSocket {
   int take_error() override { return std::exchange(error_, 0); }
 
   void send_datagram(const Endpoint& from, const Endpoint& to, std::string_view bytes) {
-    const HostId here = binding_.host, there = ports_.host_of(from, to, here);
+    const HostId here = binding_.host, there = host_at(wire_.options, to).value_or(ports_.host_of(from, to, here));
     const auto arrive = [&wire = wire_, sender = weak_from_this(), from, to, here, there](std::string_view arrived) {
       if (const Binding* receiver = wire.ports_of(there).udp.receiver(from, to)) {
         if (receiver->host == there) receiver->take(from, arrived);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "src/simulator/tracer/agenda.hpp"
+#include "src/simulator/tracer/network/addresses.hpp"
 #include "src/simulator/tracer/network/kept_packets.hpp"
 #include "src/simulator/tracer/network/old_datagrams.hpp"
 #include "src/simulator/tracer/network/ports.hpp"
@@ -22,6 +23,7 @@ struct PortSpace {
 /// The state shared by all sockets of a run.
 struct Wire {
   Agenda& agenda;
+  const Options& options;
   std::function<Fate(const Packet&)> fate;  ///< `fate`, `arrived` and `stays` call the callbacks in Options; always safe to call
   std::function<void(const Packet&, const Fate&)> arrived;
   std::function<void(const Packet&)> stays;
