@@ -1,5 +1,6 @@
 // clio convert: reads one format, writes another, and refuses what the other cannot hold.
 
+#include <filesystem>
 #include <fstream>
 #include <ostream>
 
@@ -43,6 +44,25 @@ std::string formats_section() {
   return help_section("Formats (for --from, and for --format of other commands)", rows);
 }
 
+/// Accepts only the bytes that a file continues with.
+class FileComparison final : public std::streambuf {
+ public:
+  explicit FileComparison(const std::string& path) { file_.open(path, std::ios::in | std::ios::binary); }
+  [[nodiscard]] bool is_at_end() { return file_.sgetc() == traits_type::eof(); }
+
+ private:
+  int_type overflow(int_type next) override { return file_.sbumpc() == next ? next : traits_type::eof(); }
+
+  std::filebuf file_;
+};
+
+bool is_written_as(const History& history, const Format& format, const std::string& path) {
+  FileComparison comparison(path);
+  std::ostream out(&comparison);
+  format.write(history, out, {.lossy = true});
+  return out.good() && comparison.is_at_end();
+}
+
 class ConvertCommand final : public Command {
  public:
   explicit ConvertCommand(CLI::App& program) {
@@ -52,6 +72,7 @@ class ConvertCommand final : public Command {
     command.add_option("--from,--format", from_, "The format of IN, from the list below")->default_str("detected")->type_name("FORMAT");
     command.add_option("--to", to_, "The format of OUT")->default_str("detected from its extension")->type_name(written_formats())->option_text("FORMAT");
     command.add_flag("--lossy", lossy_, "Omit data that the output format cannot represent, and print a warning");
+    command.add_flag("--force", force_, "Replace OUT even if it does not look like the output of an earlier conversion");
     input_.add_reading(command, InputOptions::FormatOption::absent);
     command.footer(formats_section() + kConvertFooter);
   }
@@ -72,6 +93,10 @@ class ConvertCommand final : public Command {
     }
     if (loaded->history.has_scans() && to.id != "native")
       throw UsageError(in_ + " has scans, which Clio writes only in its native format; use --to native");
+    if (!force_ && !may_replace(loaded->history, to)) {
+      throw UsageError("OUT would replace " + out_ + ", which contains " + what_it_holds(out_, beginning_of(out_)) +
+                       "; choose another file name, or pass --force. 'clio convert' converts one file at a time");
+    }
     const std::vector<std::string> lost = to.write(loaded->history, out.stream(), {.lossy = lossy_});
     console.out << std::flush;
     progress.clear();
@@ -88,6 +113,16 @@ class ConvertCommand final : public Command {
   }
 
  private:
+  /// A file with the input's extension is probably another input, as in `clio convert *.csv`. Any other file is an earlier output if
+  /// Clio would write its history in exactly this way.
+  [[nodiscard]] bool may_replace(const History& history, const Format& to) const {
+    if (out_ == "-" || out_.starts_with("/dev/") || beginning_of(out_).empty()) return true;
+    if (is_written_as(history, to, out_)) return true;
+    if (std::filesystem::path(in_).extension() == std::filesystem::path(out_).extension()) return false;
+    const Result<Loaded, std::vector<InputError>> old = load(out_, &to, {.object = history.header().user});
+    return old && is_written_as(old->history, to, out_);
+  }
+
   [[nodiscard]] const Format& target() const {
     const Format* format = !to_.empty() ? known_format(to_) : recognise(out_, {});
     if (format == nullptr) throw UsageError("cannot detect the format of " + out_ + " from its extension; pass --to");
@@ -98,7 +133,7 @@ class ConvertCommand final : public Command {
 
   InputOptions input_;
   std::string from_, to_, in_, out_;
-  bool lossy_ = false;
+  bool lossy_ = false, force_ = false;
 };
 
 }  // namespace

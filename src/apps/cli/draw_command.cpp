@@ -3,6 +3,7 @@
 // Without -m the history is drawn as it is. With -m it is judged first, and what the verdict rests on is drawn: the counterexample's cycle, or the order that
 // explains everything.
 
+#include <filesystem>
 #include <ostream>
 
 #include "adapters/formats/lecture/lecture.hpp"
@@ -147,7 +148,11 @@ class DrawCommand final : public Command {
     return printable_text(std::move(text).str());
   }
 
-  static ExitStatus written(OutputFile& file, const std::string& text) {
+  ExitStatus written(OutputFile& file, const std::string& text) const {
+    // A drawing is a history in lecture notation, so it cannot be told from a second exercise, as in `clio draw -o *.txt`.
+    const std::string old = std::filesystem::path(path_).extension() == std::filesystem::path(out_).extension() ? beginning_of(out_) : "";
+    if (out_ != "-" && !text.starts_with(old) && holds_history(out_, old))
+      throw UsageError("-o would replace " + out_ + ", which contains a history; choose another file name, or remove the existing file first");
     file.stream() << text;
     file.commit();
     return ExitStatus::holds;

@@ -131,7 +131,7 @@ class ExploreCommand final : public Command {
     const ExploreRequest request = asked();
     if (json_ && out_ == "-") throw UsageError("--json and -o both write to standard output; the JSON already contains the scenario");
     Outputs outputs(console, {});
-    OutputFile* const out = out_.empty() ? nullptr : &outputs.open({"-o", out_});
+    OutputFile* const out = out_.empty() ? nullptr : &outputs.open({"-o", out_, Derived::scenario});
     const Explored explored = search(request, console);
     const bool writes = out != nullptr && explored.failure;
     if (writes) {

@@ -96,11 +96,21 @@ bool is_drawing(std::string_view path, std::string_view beginning) {
 
 const DerivedNames& names_of(Derived kind) {
   static constexpr DerivedNames kNames[] = {
-      {"an HTML page", "report.html", Extensions(kPage)},  {"a Graphviz graph", "graph.dot", Extensions(kGraph)},
-      {"JUnit XML", "junit.xml", Extensions(kJunit)},      {"a certificate", "why.cert", Extensions(kCertificate)},
-      {"an SVG picture", "picture.svg", Extensions(kSvg)}, {"a TikZ picture", "picture.tex", Extensions(kTikz)},
-      {"plot data", "plots.json", Extensions(kCharts)},    {"a drawing", "drawing.txt", Extensions(kDrawing)},
-      {"a trace", "run.trace", Extensions(kTrace)},        {"verdicts in JSON", "verdicts.json", Extensions(kVerdicts)},
+      {"an HTML page", "report.html", Extensions(kPage)},
+      {"a Graphviz graph", "graph.dot", Extensions(kGraph)},
+      {"JUnit XML", "junit.xml", Extensions(kJunit)},
+      {"a certificate", "why.cert", Extensions(kCertificate)},
+      {"an SVG picture", "picture.svg", Extensions(kSvg)},
+      {"a TikZ picture", "picture.tex", Extensions(kTikz)},
+      {"plot data", "plots.json", Extensions(kCharts)},
+      {"a drawing", "drawing.txt", Extensions(kDrawing)},
+      {"a trace", "run.trace", Extensions(kTrace)},
+      {"verdicts in JSON", "verdicts.json", Extensions(kVerdicts)},
+      {"a history from 'clio record'", "history.jsonl", {}},
+      {"a packet capture", "run.pcapng", {}},
+      {"a run's coverage", "tested.json", {}},
+      {"a scenario from 'clio explore'", "scenario.json", {}},
+      {"results of 'clio elle-cli'", "report.json", {}},
   };
   return kNames[static_cast<std::size_t>(kind)];
 }
@@ -116,6 +126,7 @@ std::string beginning_of(const std::string& path) {
 }
 
 bool is_derived(Derived kind, std::string_view path, std::string_view beginning) {
+  const auto has = [&](std::string_view part) { return beginning.find(part) != std::string_view::npos; };
   switch (kind) {
     case Derived::page: return is_tag(first_tag(beginning), "<!doctype html") || is_tag(first_tag(beginning), "<html");
     case Derived::graph: return is_graph(beginning);
@@ -128,6 +139,13 @@ bool is_derived(Derived kind, std::string_view path, std::string_view beginning)
     case Derived::drawing: return is_drawing(path, beginning);
     case Derived::trace: return beginning.starts_with("{\"at\":") && beginning.find("\"event\":") != std::string_view::npos;
     case Derived::verdicts: return beginning.starts_with(R"({"schema":1,"history":)");
+    case Derived::recorded:  // a scenario has its own description
+      return beginning.starts_with("{\"clio\":") &&
+             (has(R"("about":"clio record )") || (has("\"about\":") && has(R"("clock":{"uncertainty":0},"time_unit":"us")")));
+    case Derived::capture: return beginning.starts_with("\n\r\r\n");
+    case Derived::coverage: return beginning.starts_with("{\n \"") && has("\"exposed_us\":");
+    case Derived::scenario: return has("found by clio explore.");
+    case Derived::validity: return beginning.starts_with("{\"valid?\":");
   }
   return false;
 }

@@ -6,9 +6,25 @@
 
 namespace clio {
 
-/// The kinds of files that Clio derives from histories and can regenerate. When Clio writes such a file, it overwrites an existing file
-/// only if that file is of the same kind.
-enum class Derived { page, graph, junit, certificate, svg, tikz, charts, drawing, trace, verdicts };
+/// The kinds of files that Clio can regenerate. When Clio writes such a file, it overwrites an existing file only if that file is of the
+/// same kind.
+enum class Derived {
+  page,
+  graph,
+  junit,
+  certificate,
+  svg,
+  tikz,
+  charts,
+  drawing,
+  trace,
+  verdicts,
+  recorded,
+  capture,
+  coverage,
+  scenario,
+  validity
+};
 
 /// How messages refer to a kind of derived file, and the file names that are usual for that kind.
 struct DerivedNames {

@@ -150,9 +150,12 @@ bool called_like(Derived kind, std::string_view path) {
   return std::any_of(extensions.begin(), extensions.end(), [&](std::string_view extension) { return path.ends_with(extension); });
 }
 
+/// False for the data of a run, which Clio or another program reads again.
+bool is_for_people(const Output& output) { return output.kind && output.kind != Derived::trace && output.kind < Derived::recorded; }
+
 /// What to type instead of an output that would destroy a file.
 std::string advice(const Output& output, const std::string& beginning, const std::vector<std::string>& inputs) {
-  if (!output.kind) return "choose another file";
+  if (!is_for_people(output)) return "choose another file name, or remove the existing file first";
   const std::string path = shell_quoted(output.path);
   for (const std::string& input : inputs) {  // the two names may have changed places
     const std::string held = beginning_of(input);
@@ -252,14 +255,14 @@ OutputFile& Outputs::open(const Output& output) {
   }
   const std::string beginning = output.path == "-" ? std::string() : beginning_of(output.path);
   const bool is_input = std::any_of(inputs_.begin(), inputs_.end(), [&](const std::string& input) {
-    return (identity && identity == identity_of(input, STDIN_FILENO)) || (!output.kind && is_below(output.path, input));
+    return (identity && identity == identity_of(input, STDIN_FILENO)) || (!is_for_people(output) && is_below(output.path, input));
   });
   const std::string would = output.option + " would replace " + output.path + ", which ";
-  if (is_input) throw UsageError(would + "this command reads; " + advice(output, beginning, inputs_));
+  if (is_input) throw UsageError(would + "this command reads; " + (is_for_people(output) ? advice(output, beginning, inputs_) : "choose another file"));
   if (output.kind && !beginning.empty() && !is_derived(*output.kind, output.path, beginning))
     throw UsageError(would + "contains " + what_it_holds(output.path, beginning) + ", not " + std::string(names_of(*output.kind).title) + "; " + advice(output, beginning, inputs_));
   // A history stays exact wherever it is read on; for a terminal, and in what people read, it has to be printable.
-  files_.push_back(std::make_unique<OutputFile>(output.path, output.kind || console_.out_is_terminal ? console_.out : console_.raw->out));
+  files_.push_back(std::make_unique<OutputFile>(output.path, is_for_people(output) || console_.out_is_terminal ? console_.out : console_.raw->out));
   opened_.push_back(output);
   return *files_.back();
 }

@@ -54,8 +54,8 @@ ExitStatus record_by_hand(const RecordRequest& request, const ScenarioFile& scen
   refuse_options_of_timed_runs(request);
   if (const std::string wrong = store::HandRun::refusal(scenario.config); !wrong.empty()) throw UsageError(wrong);
   Outputs outputs(console, {request.scenario});
-  OutputFile* const out = request.outputs.history.empty() ? nullptr : &outputs.open({"-o", request.outputs.history});
-  OutputFile* const trace = request.outputs.trace.empty() ? nullptr : &outputs.open({"--trace", request.outputs.trace});
+  OutputFile* const out = request.outputs.history.empty() ? nullptr : &outputs.open({"-o", request.outputs.history, Derived::recorded});
+  OutputFile* const trace = request.outputs.trace.empty() ? nullptr : &outputs.open({"--trace", request.outputs.trace, Derived::trace});
 
   store::HandRun run(scenario.config);
   take_all(run, *scenario.steps, request.scenario);

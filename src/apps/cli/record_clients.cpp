@@ -112,11 +112,13 @@ class ClientRecording {
         outputs_(console, named_files(commands)) {}
 
   ExitStatus run() {
-    const auto open_history = [this] { return files_.history.empty() ? nullptr : &outputs_.open({"-o", files_.history}); };
+    const auto open_history = [this] {
+      return files_.history.empty() ? nullptr : &outputs_.open({"-o", files_.history, Derived::recorded});
+    };
     OutputFile* out = !asked_.goes_on ? open_history() : nullptr;  // each branch needs a file of its own
-    OutputFile* const trace = config_.trace ? &outputs_.open({"--trace", files_.trace}) : nullptr;
-    OutputFile* const tested = files_.tested.empty() ? nullptr : &outputs_.open({"--tested", files_.tested});
-    OutputFile* const pcap = files_.pcap.empty() ? nullptr : &outputs_.open({"--pcap", files_.pcap});
+    OutputFile* const trace = config_.trace ? &outputs_.open({"--trace", files_.trace, Derived::trace}) : nullptr;
+    OutputFile* const tested = files_.tested.empty() ? nullptr : &outputs_.open({"--tested", files_.tested, Derived::coverage});
+    OutputFile* const pcap = files_.pcap.empty() ? nullptr : &outputs_.open({"--pcap", files_.pcap, Derived::capture});
     refuse_old_journal(files_.history);
     for (const std::string& warning : asked_.warnings) warn({"option-without-effect", warning});
     for (const Warning& remark : asked_.remarks) warn(remark);

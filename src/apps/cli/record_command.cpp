@@ -161,9 +161,9 @@ class RecordCommand final : public Command {
     const store::RunConfig& config = scenario.config;
     const bool real = !asked.test.simulated();
     Outputs outputs(console, {request_.scenario});
-    OutputFile* const out = files.history.empty() ? nullptr : &outputs.open({"-o", files.history});
-    OutputFile* const trace = config.trace ? &outputs.open({"--trace", files.trace}) : nullptr;
-    OutputFile* const tested = files.tested.empty() ? nullptr : &outputs.open({"--tested", files.tested});
+    OutputFile* const out = files.history.empty() ? nullptr : &outputs.open({"-o", files.history, Derived::recorded});
+    OutputFile* const trace = config.trace ? &outputs.open({"--trace", files.trace, Derived::trace}) : nullptr;
+    OutputFile* const tested = files.tested.empty() ? nullptr : &outputs.open({"--tested", files.tested, Derived::coverage});
 
     Header header = header_of(config);
     if (real) header.about += " --runtime tcp";

@@ -140,6 +140,43 @@ TEST_F(OutputFiles, LeaveEverythingElseAlone) {
   }
 }
 
+TEST_F(OutputFiles, DrawLeavesASecondExerciseAlone) {
+  const std::string exercise = folder_.write("b.txt", "P1: W(y)2\nP2:   R(y)2\n");
+  expect_refused({"draw", "-o", folder_.write("a.txt", kDrawn), exercise}, {"a.txt, which contains a history"});
+  for (int round = 0; round < 2; ++round) {
+    EXPECT_EQ(run_clio({"draw", "-o", folder_ / "drawn.txt", exercise}).status, 0);
+  }
+}
+
+TEST_F(OutputFiles, ConvertReplacesOnlyAnEarlierConversion) {
+  const std::string header = "client,op,key,value,start,end\n", monday = folder_.write("mon.csv", header + "a,put,x,1,1,2\n");
+  const std::string tuesday = folder_.write("tue.csv", header + "b,put,y,2,3,4\n");
+  expect_refused({"convert", monday, tuesday}, {"tue.csv", "--force"});
+  expect_refused({"convert", history_, tuesday}, {"tue.csv", "--force"});
+  expect_refused({"convert", monday, history_}, {"orders.jsonl", "--force"});
+  for (const std::string format : {"native", "columnar", "lecture", "jepsen-edn", "jepsen-json", "csv"}) {
+    for (const std::string& in : {monday, tuesday, history_})
+      EXPECT_EQ(run_clio({"convert", "--lossy", "--to", format, in, folder_ / format}).status, 0) << format;
+  }
+  for (int round = 0; round < 2; ++round) EXPECT_EQ(run_clio({"convert", monday, folder_ / "out.csv"}).status, 0);
+  EXPECT_EQ(run_clio({"convert", "--force", monday, tuesday}).status, 0);
+  EXPECT_EQ(text_of(tuesday), text_of(folder_ / "out.csv"));
+}
+
+TEST_F(OutputFiles, RecordAndExploreReplaceOnlyTheirOwnOutput) {
+  const std::string source = folder_.write("server.py", "print('hello')\n");
+  const auto record = [&](const std::string& option, const std::string& file, const std::string& seed) {
+    std::vector<std::string> arguments{"record", "--protocol", "quorum", "--ops", "4", "--seed", seed, option, file};
+    if (option != "-o") arguments.insert(arguments.end(), {"-o", "/dev/null"});
+    return arguments;
+  };
+  for (const std::string option : {"-o", "--trace", "--tested"}) {
+    for (const std::string& file : {source, history_}) expect_refused(record(option, file, "1"), {"would replace " + file});
+    for (const std::string seed : {"1", "2"}) EXPECT_EQ(run_clio(record(option, folder_ / ("out" + option), seed)).status, 0) << option;
+  }
+  expect_refused({"explore", "--protocol", "quorum", "-o", source}, {source, "would replace"});
+}
+
 TEST_F(OutputFiles, SayWhatWasMeant) {
   const std::string page = folder_ / "page.html", second = folder_.write("second.jsonl", kHistory);
   expect_refused({"check", "--report", history_, page},
@@ -217,14 +254,6 @@ TEST_F(OutputFiles, OfOtherKindsAreNoLinksNorTracesOfOurs) {
   expect_refused(
       {"node", "--protocol", "quorum", "--nodes", "1", "--self", "0", "--peers", "0", "--disk", folder_ / "n0.sqlite", "--trace", history_},
       {history_, "not a trace"});
-}
-
-TEST_F(OutputFiles, ReplaceHistoriesWhereThatIsAskedFor) {
-  const std::string out = folder_.write("older.jsonl", kHistory);
-  EXPECT_EQ(run_clio({"convert", "--to", "csv", history_, out}).status, 0);
-  EXPECT_NE(text_of(out), kHistory);
-  EXPECT_EQ(run_clio({"record", "--protocol", "quorum", "--ops", "3", "-o", out}).status, 0);
-  EXPECT_EQ(text_of(out).substr(0, 1), "{");
 }
 
 mode_t mode_of(const std::string& path) {
