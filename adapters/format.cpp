@@ -211,6 +211,11 @@ bool is_log_of_statements(std::string_view text) {
   return !has("\"clio\"") && (names_transactions || has("\"commit\"") || has("\"COMMIT\""));
 }
 
+/// A log from Go may have the native format's names by chance. Only the reader of tables understands its zero values and its MaxInt64.
+bool is_unheaded_with(std::string_view text, std::string_view part) {
+  return text.substr(0, kBeginningBytes).find("\"clio\"") == std::string_view::npos && text.find(part) != std::string_view::npos;
+}
+
 /// Jepsen prints its test and the setup first, and those may look like JSON.
 bool is_late_jepsen_log(std::string_view text) {
   constexpr std::size_t kSetupBytesMax = std::size_t{1} << 20;
@@ -266,6 +271,8 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
   if (!given && (!format || format->id == "json") && is_late_jepsen_log(text)) format = format_named("jepsen-log");
   if (!given && format && format->id == "jepsen-log" && !is_late_jepsen_log(text) && lecture::lists_steps(text.substr(0, kBeginningBytes))) format = format_named("lecture");  // any *.log
   if (!format && blank) format = format_named("native");  // empty in every format
+  const bool starts_at_zero = options.initial == Value("") || options.initial == Value(0);
+  if (!given && !options.object && format == &kFormats.front() && starts_at_zero && is_unheaded_with(text, "\"delete\"")) format = format_named("json");
   if (!format && is_somehow_json(text)) format = format_named("json");
   if (!options.columns.empty()) {
     // A mapping says that the names are the file's own, also where all members happen to have the native format's, unless a header says that this is it.
@@ -290,7 +297,7 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
     options.progress->phase = "reading";
   }
   HistoryOrErrors history = read_as_object(*format, text, with_owner);
-  if (!history && !given && !options.object && format == &kFormats.front() && (names_in_json(text) == JsonNames::operations || is_log_of_statements(text))) {  // names of its own stand further below, such as an "error"
+  if (!history && !given && !options.object && format == &kFormats.front() && (names_in_json(text) == JsonNames::operations || is_log_of_statements(text) || is_unheaded_with(text, "922337203685477"))) {  // names of its own stand further below, such as an "error"
     format = format_named("json");
     history = format->read(text, with_owner);
   }

@@ -12,6 +12,7 @@
 #include <span>
 
 #include "adapters/asked_durations.hpp"
+#include "adapters/objects/shipped.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/doubts.hpp"
 #include "checker/check.hpp"
@@ -106,6 +107,24 @@ class Weigher {
   bool gave_up_ = false;       // a trial has reached a limit, and further ones would only cost time
 };
 
+/// The built-in counter and text ignore what an update returned. Returns a question if these results, taken as the new state, change a
+/// verdict.
+std::optional<InputError> question_about_results(const History& history, ReadOptions options,
+                                                 const std::function<LoadedOrErrors(const ReadOptions&)>& read) {
+  const bool is_counter = history.object() == Object::counter;
+  if (!options.asked || options.object || !(is_counter || history.object() == Object::text)) return std::nullopt;
+  const Warning* const note = find_note(history.header(), "unchecked-results");
+  if (note == nullptr) return std::nullopt;
+  const std::string script = is_counter ? "tally" : "echo-text";
+  options.object = shipped_object(script);
+  options.read_as = nullptr;
+  const LoadedOrErrors other = read(options);
+  if (!other || !verdicts_differ(history, other->history, *options.asked)) return std::nullopt;
+  return InputError{0, note->text.substr(0, note->text.find(';')) + ", but the verdict may depend on them." +
+                           table::choice(std::string("If each is the new ") + (is_counter ? "sum" : "text") + ", add --object " + script) +
+                           table::choice("If they can be ignored, add --object " + std::string(name_of(history.object())))};
+}
+
 }  // namespace
 
 std::vector<Verdict> trial_verdicts(const History& history, const std::vector<const Model*>& models, const ReadOptions::Asked& asked) {
@@ -121,12 +140,24 @@ std::vector<Verdict> trial_verdicts(const History& history, const std::vector<co
   return models.empty() ? classify(part ? *part : history, checking) : check(part ? *part : history, models, checking);
 }
 
+bool verdicts_differ(const History& one, const History& other, const ReadOptions::Asked& asked) {
+  const std::vector<Verdict> first = trial_verdicts(one, asked.models, asked), second = trial_verdicts(other, asked.models, asked);
+  const auto contradict = [](const Verdict& a, const Verdict& b) {
+    return a.model == b.model && a.answer != b.answer && a.answer != Answer::unknown && b.answer != Answer::unknown;
+  };
+  return std::find_first_of(first.begin(), first.end(), second.begin(), second.end(), contradict) != first.end();
+}
+
 LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<LoadedOrErrors(const ReadOptions&)>& read) {
   if (options.doubts != nullptr) return read(options);
   std::vector<Doubt> doubts;
   ReadOptions listing = options;
   listing.doubts = &doubts;
   LoadedOrErrors loaded = read(listing);
+  std::vector<Doubt> unweighed;
+  listing.doubts = &unweighed;
+  if (const auto question = loaded ? question_about_results(loaded->history, listing, read) : std::nullopt)
+    return Unexpected(std::vector{*question});
   std::stable_sort(doubts.begin(), doubts.end(), [](const Doubt& a, const Doubt& b) { return a.rows < b.rows; });  // errors are rare
   const auto others = std::stable_partition(doubts.begin(), doubts.end(), [](const Doubt& doubt) { return doubt.suggests_outcome; });
   std::vector<Doubt> suspects(doubts.begin(), others);  // with only the meanings that there is evidence for
@@ -160,7 +191,8 @@ LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<Lo
   try {
     weigher.start_from(loaded->history);
     Dependence dependence = weigher.dependence_on(suspects);
-    if (dependence == Dependence::certain || (dependence == Dependence::possible && needs_proof)) return ask();
+    const bool may_hide_a_read = std::any_of(suspects.begin(), suspects.end(), std::mem_fn(&Doubt::only_empty_reads));
+    if (dependence == Dependence::certain || (dependence == Dependence::possible && (needs_proof || may_hide_a_read))) return ask();
     // The file may have a true violation and a false one, and the explanation must show the true one.
     const table::Mapping excused = Weigher::mapping_for(suspects, Doubt::Meaning::unknown);
     if (options.asked && options.asked->explains && weigher.has_violation() && !excused.empty()) loaded = weigher.read_with(excused);

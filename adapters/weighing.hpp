@@ -14,6 +14,9 @@ using LoadedOrErrors = Result<Loaded, std::vector<InputError>>;
 [[nodiscard]] std::vector<Verdict> trial_verdicts(const History& history, const std::vector<const Model*>& models,
                                                   const ReadOptions::Asked& asked);
 
+/// True if one reading of a file satisfies a model that the other violates.
+[[nodiscard]] bool verdicts_differ(const History& one, const History& other, const ReadOptions::Asked& asked);
+
 /// Reads a history with `read`, and makes sure that the verdicts do not depend on a guess about unrecognised values, such as unknown status
 /// codes. It rereads and checks the input with each other possible meaning of those values. If another meaning changes a verdict, a note is
 /// added to the history. If the file also suggests that this other meaning is the right one, the function returns an error instead.

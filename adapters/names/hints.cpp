@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <initializer_list>
 #include <set>
 #include <string>
 #include <utility>
@@ -53,6 +54,16 @@ bool has_part_among(const std::vector<std::string>& parts, std::string_view word
   return std::any_of(parts.begin(), parts.end(), [&](const std::string& part) { return words.find(part) != std::string_view::npos; });
 }
 
+bool contains_any_of(std::string_view text, std::initializer_list<std::string_view> phrases) {
+  const std::string plain = plain_word(text);
+  return std::any_of(phrases.begin(), phrases.end(), [&](std::string_view phrase) { return plain.find(phrase) != std::string::npos; });
+}
+
+/// The plain name of a column without the objects around it, between blanks.
+std::string innermost_name(std::string_view column) {
+  return " " + plain_word(column.substr(column.rfind('.') + 1)) + " ";
+}  // npos + 1 is 0
+
 }  // namespace
 
 bool hints_at(std::string_view column, Field field) {
@@ -73,7 +84,7 @@ bool hints_at_condition(std::string_view column) {
       "ifgenerationmatch ifversion ifexists ifnotexists ifabsent conditionexpression expectedversion expectedrevision prevexist prevvalue "
       "previndex createonly ";
   std::vector<std::string> parts = parts_of(column);
-  parts.push_back(" " + plain_word(column.substr(column.rfind('.') + 1)) + " ");  // npos + 1 is 0
+  parts.push_back(innermost_name(column));
   return has_part_among(parts, kConditions);
 }
 
@@ -100,13 +111,43 @@ bool hints_at_error(std::string_view text) {
 }
 
 bool says_no_answer(std::string_view text) {
-  const std::string plain = plain_word(text);
-  for (const char* part :
-       {"timeout", "timedout", "deadline", "connectionreset", "connectionclosed", "connectionlos", "disconnect", "notconnect", "toconnect",
-        "econnreset", "econnaborted", "refused", "brokenpipe", "cancel", "unavailable", "unreachable"}) {
-    if (plain.find(part) != std::string::npos) return true;
-  }
-  return has_part_among(parts_of(text), " eof ");
+  return contains_any_of(
+             text, {"timeout", "timedout", "deadline", "connectionreset", "connectionclosed", "connectionlos", "disconnect", "notconnect",
+                    "toconnect", "econnreset", "econnaborted", "refused", "brokenpipe", "cancel", "unavailable", "unreachable"}) ||
+         has_part_among(parts_of(text), " eof ");
+}
+
+bool leaves_outcome_open(std::string_view text) {
+  if (contains_any_of(text,
+                      {"refused", "unreachable", "notconnect", "toconnect", "dialtcp", "lockwait", "locktimeout", "statementtimeout"}))
+    return false;
+  return says_no_answer(text) ||
+         contains_any_of(text, {"noresponse", "noreply", "lostconnection", "closednetworkconnection", "hangup", "epipe", "indeterminate",
+                                "ambiguous", "outcomeunknown", "unknownoutcome", "leadershiplost"});
+}
+
+bool suggests_nothing_found(std::string_view text) {
+  if (says_not_found(text)) return true;
+  if (says_no_answer(text) || is_about_the_system(text) || contains_any_of(text, {"pointer", "reference"})) return false;
+  return has_part_among(parts_of(text), " nil null nothing missing unset deleted tombstone tombstoned gone 410 ") ||
+         contains_any_of(
+             text, {"novalue", "nodata", "noentry", "norecord", "noresult", "nodocument", "noitem", "noobject", "noelement", "nomatch",
+                    "notset", "notpresent", "notstored", "ntexist", "notfind", "ntfind", "tofind", "keyexpired", "neverwritten"});
+}
+
+bool suggests_mismatch(std::string_view text) {
+  return !is_about_the_system(text) &&
+         contains_any_of(text, {"mismatch", "notmatch", "comparefailed", "comparisonfailed", "casfailed", "conditionfailed", "checkfailed",
+                                "notswapped", "badversion", "wrongversion", "errversion", "alreadyexists", "keyexists"});
+}
+
+bool flags_unknown_outcome(std::string_view column) {
+  return has_part_among({innermost_name(column)}, " timeout istimeout unknown isunknown indeterminate ambiguous maybe ");
+}
+
+std::optional<bool> presence_flag(std::string_view column) {
+  if (has_part_among({innermost_name(column)}, " found isfound keyfound exists exist keyexists present ispresent hasvalue ")) return true;
+  return has_part_among({innermost_name(column)}, " notfound keynotfound missing absent isnil ") ? std::optional(false) : std::nullopt;
 }
 
 bool is_message(std::string_view text) {

@@ -48,6 +48,22 @@ struct EventInName {
 /// True if an error means that the client received no response.
 [[nodiscard]] bool says_no_answer(std::string_view text);
 
+/// True if an operation with this error may have taken effect, even if the log calls it a failure. True for a timeout or a broken
+/// connection, but not if the client could not connect, or if the server reports that it gave up waiting for a lock.
+[[nodiscard]] bool leaves_outcome_open(std::string_view text);
+
+/// True if a read with this error may have found that its key has no value, as with "no value" or "redigo: nil returned".
+[[nodiscard]] bool suggests_nothing_found(std::string_view text);
+
+/// True if a cas with this error may have found another value than it expected, as with "compare failed".
+[[nodiscard]] bool suggests_mismatch(std::string_view text);
+
+/// True if a boolean column with this name marks the operations without a response, such as `timeout` or Output.Unknown.
+[[nodiscard]] bool flags_unknown_outcome(std::string_view column);
+
+/// For a boolean column that says whether a read found its key, returns the value that means yes: true for `found`, false for `missing`.
+[[nodiscard]] std::optional<bool> presence_flag(std::string_view column);
+
 /// True if a value in an error column means "no error", such as "none" or 0. Returns false for {}, because JavaScript and Go print real
 /// errors that way.
 [[nodiscard]] bool says_no_error(std::string_view text);

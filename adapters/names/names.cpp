@@ -39,7 +39,7 @@ constexpr std::array<Words<Field>, 16> kFieldWords{{
      " key keyid keyname k register registername variable variablename var varname lock lockid lockname queue queueid queuename "},
     {Field::value, " value val v arg argument input new newvalue "},
     {Field::expected, " expected expectedvalue old oldvalue compare comparand "},
-    {Field::success, " success succeeded successful ok isok issuccess issuccessful "},
+    {Field::success, " success succeeded successful ok isok issuccess issuccessful swapped "},
     {Field::status, " status outcome statuscode httpstatus httpstatuscode httpcode responsecode "},
     {Field::txn, " txn txnid transaction transactionid tx txid trx trxid xid "},
     {Field::node, " node nodeid nodename replica replicaid replicaname server serverid servername "},
@@ -60,9 +60,10 @@ constexpr std::string_view kCountedAtEachPlace =
     " thread threadid threadname threadno tid pid procid processid proc worker workerid workername workerno goroutine goroutineid "
     "connection connectionid conn connid ";
 constexpr std::string_view kLevels = " level loglevel lvl severity levelname levelno ";
-constexpr std::string_view kSeriousLevels = " error err erro eror fatal fata ftl critical crit severe panic alert emergency emerg ";
-constexpr std::string_view kHarmlessLevels = " trace debug dbg verbose fine finer finest info inf information notice success 10 20 30 ";
-constexpr std::string_view kWarningLevels = " warn warning wrn ";
+constexpr std::string_view kSeriousLevels =
+    " error err erro eror fatal fata ftl critical crit severe panic alert emergency emerg dpanic pani e f ";
+constexpr std::string_view kHarmlessLevels = " trace debug dbg verbose fine finer finest info inf information notice success 10 20 30 i d ";
+constexpr std::string_view kWarningLevels = " warn warning wrn w ";
 constexpr std::string_view kTroubleWords =
     " timeout timed timedout deadline fail failed failure error exception refused rejected aborted unavailable unreachable disconnected "
     "deadlock conflict serialize serialization ";
@@ -73,7 +74,7 @@ constexpr std::array<Words<Field>, 2> kTimeWords{{
      " call called start started begin began begun invoke invoked invocation issue issued submit submitted request requested req sent "
      "asked "},
     {Field::response,
-     " return returned end ended finish finished complete completed completion response responded respond resp reply replied done stop "
+     " ret return returned end ended finish finished complete completed completion response responded respond resp reply replied done stop "
      "stopped "
      "answered ack acked acknowledged "},
 }};

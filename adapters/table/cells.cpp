@@ -158,6 +158,13 @@ std::string read_name(const Cell& cell, Value& out) {
   return {};
 }
 
+bool is_infinite_time(std::string_view text) {
+  if (text.starts_with('9'))
+    return text.size() == 19 ? text.starts_with("922337203685477") : text.starts_with("9.22337") && text.ends_with("+18");
+  if (text.size() == 20 && text.starts_with("1844674407370955")) return true;
+  return text.starts_with("2262-04-1") || text == "inf" || text == "+Inf" || text == "Infinity";
+}
+
 std::optional<bool> truth_of(const Cell& cell) {
   // Spreadsheets translate them.
   constexpr std::string_view kTrue = " true t 1 1.0 yes y wahr ja vrai oui verdadero verdadeiro vero waar ",

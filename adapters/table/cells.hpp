@@ -28,4 +28,7 @@ namespace clio::table {
 /// Parses a boolean in any of the spellings that spreadsheets and programming languages use.
 [[nodiscard]] std::optional<bool> truth_of(const Cell& cell);
 
+/// True if a return time says that no response arrived: the largest 64-bit integer, also rounded or as a date, or "inf".
+[[nodiscard]] bool is_infinite_time(std::string_view text);
+
 }  // namespace clio::table

@@ -6,8 +6,10 @@
 #include "adapters/table/columns.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <iterator>
 
+#include "adapters/names/hints.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/statements.hpp"
@@ -37,8 +39,14 @@ bool all_words(const Column& column, const Fits& fits) {
 /// Whether the first words are times.
 bool holds_times(const Column& column) {
   Times times;
-  return !column.words.empty() &&
-         std::all_of(column.words.begin(), column.words.end(), [&](const std::string& word) { return times.look(word); });
+  return !column.words.empty() && std::all_of(column.words.begin(), column.words.end(),
+                                              [&](const std::string& word) { return is_infinite_time(word) || times.look(word); });
+}
+
+/// Compares two numbers, or two dates in ISO 8601.
+bool is_earlier_time(std::string_view a, std::string_view b) {
+  const auto rank = [](std::string_view text) { return std::pair(std::strtod(std::string(text).c_str(), nullptr), text); };
+  return rank(a) < rank(b);
 }
 
 /// Also where none can be read, as in 15:01.1: whoever reads the rows says so.
@@ -82,6 +90,8 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
                   field == Field::result;
     column.keys = field == Field::key;
     column.known = field.has_value();
+    column.follows_call = names::plain_word(column.name) == "ret";
+    if (field == Field::call && first_call_ == kNone) first_call_ = c;
     column.may_be_time = field == Field::call || field == Field::response || field == Field::time;
     for (const Field time : {Field::call, Field::response, Field::time}) {
       const auto& mapped = names_.columns_of(time);
@@ -93,11 +103,13 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
     const std::string_view text = cells[c].text;
     column.unusual = column.unusual || !cells[c].verbatim.empty();
     if (is_blank(cells[c])) {
+      column.has_empty_string = column.has_empty_string || (text.empty() && cells[c].type == Cell::Type::string);
       // None is a name where only a name can stand, and a string where JSON says so.
       const bool text_of_json = cells[c].type == Cell::Type::string && column.data;
       if (text.empty() || (!text_of_json && (cells[c].type != Cell::Type::bare || !column.keys))) continue;
     }
     ++column.filled;
+    if (column.follows_call && first_call_ < cells.size()) column.follows_call = !is_earlier_time(text, cells[first_call_].text);
     column.arrays = column.arrays || text.front() == '[';
     const bool integer = is_whole_number(text);
     column.letters = column.letters || !is_digit(text.front());
@@ -272,6 +284,8 @@ std::optional<Field> Columns::meaning_of(const Column& column) const {
   if (!field) {
     const bool codes = all_words(
         column, [&](const std::string& word) { return status(static_cast<std::size_t>(&column - columns_.data()), word).has_value(); });
+    const auto is_flag = [](const std::string& word) { return word.size() > 3 && truth_of({Cell::Type::bare, word}); };
+    if (names::flags_unknown_outcome(column.name) && all_words(column, is_flag) && !names_.is_member(column.name)) return Field::error;
     return names::plain_word(column.name) == "code" && codes ? std::optional(Field::status) : std::nullopt;
   }
   switch (*field) {
@@ -322,8 +336,21 @@ void Columns::take_times_of_requests() {
   take(Field::response, response);
 }
 
+/// `ret` usually contains results. It is the return time if the table needs one, and updates have it too.
+void Columns::take_ret() {
+  const auto is_duration = [&](const Column& column) { return names_.field(column.name) == Field::duration; };
+  if (first_call_ == kNone || has_clear_return() || std::any_of(columns_.begin(), columns_.end(), is_duration)) return;
+  for (std::size_t c = 0; c < columns_.size(); ++c) {
+    const Column& column = columns_[c];
+    const bool is_in_most_rows = 3 * column.filled >= 2 * columns_[first_call_].filled;
+    const bool varies = column.words.size() > 1 || rows_ == 1;
+    if (column.follows_call && !column.used && !is_ruled(c) && is_in_most_rows && varies && holds_times(column)) take(Field::response, c);
+  }
+}
+
 std::string Columns::take_known_names() {
   take_times_of_requests();
+  take_ret();
   std::array<std::vector<std::size_t>, names::kFields> candidates;
   for (std::size_t c = 0; c < columns_.size(); ++c) {
     if (columns_[c].used || (columns_[c].filled == 0 && rows_ != 0)) continue;

@@ -37,6 +37,8 @@ struct Column {
   bool point_zero = false;  ///< some CSV cell is an integer written like 5.0
   bool unusual = false;     ///< some CSV cell may be an oddly spelled number (1.10, 007), or has spaces or quotes around it
   bool arrays = false;      ///< some cell begins with [
+  bool has_empty_string = false;
+  bool follows_call = false;  ///< the column is named `ret`, and no cell is earlier than the call time in its row
 };
 
 /// Decides which column contains each Field. The user's mapping (--columns) takes precedence. Next come columns named exactly like a field,
@@ -110,6 +112,7 @@ class Columns {
   [[nodiscard]] std::optional<Field> meaning_of(const Column& column) const;
   [[nodiscard]] bool has_clear_return() const;
   void take_times_of_requests();
+  void take_ret();
   void take_empty();
   std::string find_status();
   void find_levels();
@@ -132,6 +135,7 @@ class Columns {
   std::array<std::size_t, names::kFields> of_{}, without_rules_{};
   Rules rules_;
   std::vector<std::size_t> errors_, before_process_, versions_;
+  std::size_t first_call_ = kNone;  ///< the first column that is named like a call time
   std::size_t rows_ = 0;
   bool events_ = false;
 };

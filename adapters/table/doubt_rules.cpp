@@ -38,12 +38,12 @@ constexpr MeaningRule kPossible[] = {
 };
 
 constexpr MeaningRule kIndicated[] = {
-    {Meaning::no,      fact::in_error | fact::not_found | fact::read,  fact::is_mapped},
-    {Meaning::no,      fact::in_error | fact::not_found | fact::cas,   fact::is_mapped},
+    {Meaning::no,      fact::in_error | fact::not_found | fact::read},
+    {Meaning::no,      fact::in_error | fact::not_found | fact::cas},
     {Meaning::no,      fact::in_answer | fact::not_found},
     {Meaning::ok,      fact::in_error | fact::in_every_row,            fact::not_ok | fact::error_text},
     {Meaning::ok,      fact::sql_warning,                              fact::not_ok},
-    {Meaning::fail,    fact::no_effect,                                fact::read | fact::is_mapped},
+    {Meaning::fail,    fact::no_effect,                                fact::read},
     {Meaning::unknown, fact::no_effect,                                fact::in_error},
     {Meaning::unknown, fact::error_text,                               fact::in_error | fact::has_outcome | fact::not_found},
     {Meaning::unknown, fact::is_error_code,                            fact::read | fact::has_outcome},

@@ -21,7 +21,6 @@ enum : Facts {
   in_answer = 1U << 3,  ///< the cell is the result of a read, and no operation wrote that value
   in_other = 1U << 4,
   in_every_row = 1U << 5,   ///< the column is never blank, and none of its values means "no error"
-  is_mapped = 1U << 6,      ///< the user has mapped the column as an error column
   is_error_code = 1U << 7,  ///< the column is named like an error code, and in other rows it is empty or reports success
   // Facts about the cell's row.
   read = 1U << 8,
@@ -34,7 +33,7 @@ enum : Facts {
   shared_word = 1U << 14,
   // Facts about the cell's text.
   error_text = 1U << 15,
-  not_found = 1U << 16,
+  not_found = 1U << 16,    ///< the text says that a read found nothing, or that a cas did not find the expected value
   no_effect = 1U << 17,    ///< the text says that the operation had no effect, as in ROLLBACK, SQLSTATE 40001 or applied=false
   sql_warning = 1U << 18,  ///< the text is an SQLSTATE of class 01; see sql_warning_in()
 };

@@ -58,7 +58,7 @@ InputError question_about(std::span<const Doubt> doubts, const ReadOptions& opti
   const auto rank = [&](Doubt::Meaning meaning) {
     const bool found_nothing = meaning == Doubt::Meaning::no || (meaning == Doubt::Meaning::ok && doubt.only_empty_reads);
     const bool is_said =
-        found_nothing ? names::says_not_found(doubt.word) : meaning == Doubt::Meaning::fail && doubt.place == Doubt::Place::other;
+        found_nothing ? names::suggests_nothing_found(doubt.word) : meaning == Doubt::Meaning::fail && doubt.place == Doubt::Place::other;
     return std::pair(!doubt.indicated.contains(meaning), !(is_said && doubt.indicated.contains(meaning)));
   };
   std::stable_sort(meanings.begin(), meanings.end(), [&](Doubt::Meaning a, Doubt::Meaning b) { return rank(a) < rank(b); });

@@ -163,6 +163,7 @@ std::string TableReader::read_outcome(Operation& row) {
       if (errors_said_++ == 0) an_error_ = text.text, column_of_error_ = columns_.of(Field::status);
     }
   }
+  if (row.status == Status::fail) look_for_timeout(row);
   const bool is_answered = std::any_of(said_.begin(), said_.end(), [](const WordRule* rule) { return rule->says_no || rule->answer; });
   bool told = columns_.has(Field::status), by_text = false;
   for (const std::size_t column : columns_.errors()) {
@@ -179,6 +180,21 @@ std::string TableReader::read_outcome(Operation& row) {
   if (std::string wrong = row.kind == Kind::cas ? look_for_success() : ""; !wrong.empty()) return wrong;
   if (!other_columns_.empty()) read_other_cells(row, told);
   return {};
+}
+
+/// Many logs call every error a failure. If the row also says that no response arrived, the operation may still have taken effect.
+void TableReader::look_for_timeout(Operation& row) {
+  if (never_returned_) row.status = Status::unknown;
+  for (std::size_t c = 0; c < cells_.size() && !reads(row.kind); ++c) {
+    const bool is_error = std::count(columns_.errors().begin(), columns_.errors().end(), c) != 0;
+    const bool is_other = std::count(unknown_.begin(), unknown_.end(), c) != 0;
+    if (is_blank(cells_[c]) || !(is_error || is_other || c == columns_.of(Field::result))) continue;
+    if (!is_error && columns_.says_the_same_everywhere(c)) continue;
+    const std::string_view text = is_error && truth_of(cells_[c]) == true ? columns_[c].name : cells_[c].text;
+    if (names_.maps_outcome(text) || !(names::leaves_outcome_open(text) || (is_error && names::flags_unknown_outcome(text)))) continue;
+    row.status = Status::unknown;
+    if (!is_error && errors_said_++ == 0) an_error_ = text, column_of_error_ = c;
+  }
 }
 
 /// A compare-and-set counts as successful unless a column says otherwise, so one that Clio does not know must not say false.
@@ -227,6 +243,8 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
     if (row.status == Status::ok && names::plain_word(text).empty() && (errors.filled >= columns_[Field::op].filled || (read && answered)))
       return ask("which may mean either an error without a message or no error at all");
     Facts facts = facts_of_text(text, true);
+    if (names::suggests_nothing_found(text)) facts |= fact::not_found;
+    if (row.kind == Kind::cas && names::suggests_mismatch(text)) facts |= fact::not_found;
     if (warning == SqlWarning::doubtful) facts |= fact::sql_warning;
     const bool is_clear = names_.status(text) || text == "{}" || names::plain_word(text) == "true" || names::says_no_answer(text);
     // Where the status tells of an error too, the text may still be a negative answer.
@@ -234,7 +252,6 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
     const auto is_harmless = [&](const std::string& word) { return names::says_no_error(word) || outcome(word) == Outcome::ok; };
     if (errors.filled == columns_.rows() && std::none_of(errors.words.begin(), errors.words.end(), is_harmless))
       facts |= fact::in_every_row;
-    if (names_.maps_field(errors.name)) facts |= fact::is_mapped;
     const bool is_doubtful = (!is_clear || (facts & fact::not_found) != 0) && (row.status == Status::ok || may_answer);
     if (is_doubtful && !doubt(row, column, Doubt::Place::error, facts)) return {};
   }

@@ -248,8 +248,9 @@ std::string TableReader::read_given(Operation& row) {
       const Value pair = builder_.value_at(both);
       if (!pair.as_array() || pair.as_array()->size() != 2)
         return "found a cas without an expected value; map expected=COLUMN, or write the value as an [old,new] pair such as [1,2]";
-      row.expected = builder_.value(pair.as_array()->front());
-      row.value = builder_.value(pair.as_array()->back());
+      const auto id_of = [&](const Value& one) { return one == null_spelling_ ? kNull : builder_.value(one); };
+      row.expected = id_of(pair.as_array()->front());
+      row.value = id_of(pair.as_array()->back());
       return {};
     }
   } else if (given(Field::expected)) {
@@ -281,7 +282,7 @@ std::string TableReader::read_given(Operation& row) {
   } else if (given(Field::result) && !outcome(cell(Field::result).text) && row.kind != Kind::cas && row.kind != Kind::contains) {
     only_results_.emplace(row.kind, source_.line());
   }
-  if (!note_unknown(row.kind, named) && text.type == Cell::Type::missing)
+  if (!note_unknown(row.kind, named) && text.type == Cell::Type::missing && !presence_ && !starts_empty_)
     return "found a " + std::string(name_of(row.kind)) + " without its value in the field " + shown(columns_[Field::value].name) +
            "; expected a value or null";
   return value(Field::value, Spellings::Use::stored, row.value);
@@ -387,12 +388,16 @@ std::string TableReader::read_success(Operation& row) {
     row.status = Status::fail;  // the lock was taken
     return {};
   }
+  if (truth == false && row.status != Status::ok) return {};  // another column gives the outcome
   const auto as = [&](const char* outcome) {
     return Mapping{{"status", columns_[Field::success].name}, {"ok", word_for_true()}, {outcome, std::string(text.text)}};
   };
+  std::vector<Reading> readings{{"it is unknown whether such operations took effect", as("unknown")},
+                                {"they did not take effect", as("fail")}};
+  const Mapping found_nothing{{std::string(name_in_rules(row.kind)) + ".no", columns_[Field::success].name + ":" + std::string(text.text)}};
+  if (reads(row.kind)) readings.push_back({"the operation found nothing", found_nothing});
   return "found the success flag " + shown(text.text) + " for " + std::string(name_of(row.kind)) +
-         ", but only cas and contains have a true or false result." +
-         offer(options_, {{"it is unknown whether such operations took effect", as("unknown")}, {"they did not take effect", as("fail")}});
+         ", but only cas and contains have a true or false result." + offer(options_, readings);
 }
 
 /// How the column of successes says that one was.

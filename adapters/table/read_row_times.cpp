@@ -63,6 +63,10 @@ std::string TableReader::read_times(Operation& row) {
   if (!response || *response == kNever)
     return "found the return time " + shown(cell(Field::response).text) + "; expected an empty cell, or " +
            a_time_for(cell(Field::response).text);
+  if (*call > 0 && (*response == 0 || cell(Field::response).text == "-1")) {  // the field was never set
+    row.status = Status::unknown;
+    return {};
+  }
   row.response = *response;
   return {};
 }

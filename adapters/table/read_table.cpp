@@ -123,6 +123,7 @@ std::string TableReader::prepare() {
   if (std::string wrong = join_columns(); !wrong.empty()) return wrong;
   find_marks();
   find_versions();
+  if (!calls_) find_presence_flag();
   unknown_ = columns_.unknown();
   if (calls_) find_members();
   std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(parts_of_scans_),
@@ -133,6 +134,7 @@ std::string TableReader::prepare() {
   group_spellings();
   if (std::string wrong = look_for_pairs(); !wrong.empty()) return wrong;
   separates_ties_ = options_.columns.contains("ties") && options_.columns.at("ties") == "concurrent";
+  if (!calls_) look_at_zero_values();
   if (std::string wrong = look_at_returns(); !wrong.empty()) return wrong;
   if (std::string wrong = survey_results(); !wrong.empty()) return wrong;
   if (calls_) survey_answers();
@@ -186,6 +188,10 @@ bool TableReader::next_row() {
     joined_[i] = std::string(cells_[front].text) + between + std::string(cells_[back].text);
     cells_[back] = {Cell::Type::string, joined_[i]};
   }
+  const std::size_t end = columns_.of(columns_.has(Field::response) ? Field::response : Field::duration);
+  never_returned_ = end < cells_.size() && is_infinite_time(cells_[end].text);
+  if (never_returned_ || (end < cells_.size() && cells_[end].text.starts_with("0001-01-01"))) cells_[end] = {};  // Go's zero time
+  if (!zero_cells_.empty()) restore_zero_cells();
   if (!columns_.rules().empty()) apply_rules();
   return true;
 }
@@ -474,6 +480,7 @@ void TableReader::settle_object() {
     builder_.header().object = object.value_or(Object::register_);
   }
   if (const std::string wrong = native::override_initial(builder_.header(), options_); !wrong.empty()) errors_.push_back({0, wrong});
+  if (starts_empty_ && builder_.header().object == Object::register_) builder_.header().initial = Value();
 }
 
 /// The operations may fit two objects that judge them differently.
@@ -541,7 +548,7 @@ void TableReader::write_notes() {
     const std::string what = "the results of updates, such as " + shown(a_result_) + ", were not checked";
     const std::string they = judge_of_results_ == "tally" ? "sums" : judge_of_results_ == "echo-text" ? "new strings" : "previous values";
     const std::string advice = judge_of_results_.empty() ? "" : "; if updates return the " + they + ", add --object " + judge_of_results_;
-    add_note(header, {std::string(kReaderNote), what + advice, "results such as " + shown(a_result_) + " were not checked" + advice});
+    add_note(header, {"unchecked-results", what + advice, "results such as " + shown(a_result_) + " were not checked" + advice});
   }
   if (times_.whole_minutes()) {
     add_note(

@@ -44,6 +44,15 @@ void TableReader::foresee_object() {
 
 std::string TableReader::value_in(std::size_t column, Spellings::Use use, ValueId& out) {
   Cell text = column < cells_.size() ? cells_[column] : Cell();
+  if (!null_spelling_.is_null() && (text.text.empty() || (text.text == "0" && null_spelling_ == Value(0)))) {
+    out = kNull;
+    return {};
+  }
+  const bool is_expected = columns_.has(Field::expected) && column == columns_.of(Field::expected);
+  if (presence_ && absent_.is_null() && text.text.empty() && !is_expected) {  // the encoder omitted a zero value
+    out = builder_.value(columns_[Field::value].has_zero || columns_[Field::result].has_zero ? Value(0) : Value(""));
+    return {};
+  }
   if (!absent_.is_null()) {
     if (use == Spellings::Use::answered && text.type != Cell::Type::string && is_blank(text)) {
       out = builder_.value(absent_);
@@ -91,6 +100,14 @@ Cell TableReader::as_text_if_needed(const Cell& text) const {
 
 /// The answer of a successful read. A word that nobody has stored may be an error instead.
 std::string TableReader::read_found(Operation& row, Field answer) {
+  if (has_found(cell(answer)) == false) {
+    row.value = builder_.value(absent_);
+    if (!given(answer) || cell(answer).text == "0" || cell(answer).text == "-1") return {};
+    const std::string& flag = columns_[presence_->column].name;
+    return "found the result " + shown(cell(answer).text) + ", but the column " + shown(flag) + " says that the read found nothing." +
+           offer(options_, {{"the read found nothing", {{"read.no", flag + ":" + std::string(cells_[presence_->column].text)}}},
+                            {"the column can be ignored", {{"ignore", flag}}}});
+  }
   if (std::string wrong = value(answer, Spellings::Use::answered, row.value); !wrong.empty()) return wrong;
   const std::string_view text = cell(answer).text;
   scalar_read_ = scalar_read_ || (!array_ && row.value != kNull);

@@ -117,6 +117,17 @@ class TableReader {
   std::string look_for_keys() const;
   [[nodiscard]] bool needs_values() const;
 
+  // Zero values (read_zero_values.cpp).
+  struct ZeroSurvey;
+  void find_presence_flag();
+  void look_at_zero_values();
+  [[nodiscard]] bool may_have_zero_values(const Value& initial) const;
+  ZeroSurvey survey_zero_values(std::string_view zero);
+  void find_zero_cells(const ZeroSurvey& survey);
+  void restore_zero_cells();
+  std::optional<Kind> kind_of_row();
+  [[nodiscard]] std::optional<bool> has_found(const Cell& answer) const;
+
   // One row.
   bool next_row();
   std::string read_row();
@@ -134,6 +145,7 @@ class TableReader {
   std::string read_span(Operation& row);
   std::string read_outcome(Operation& row);
   std::string read_error(Operation& row, std::size_t column);
+  void look_for_timeout(Operation& row);
   std::string named_operation();
   void apply_rules();
   void obey(const WordRule& rule, Operation& row);
@@ -280,6 +292,24 @@ class TableReader {
 
   Value absent_;                             ///< the value that a read of a missing key returns
   std::size_t new_values_ = Columns::kNone;  ///< a second column with written values, such as `new` for a cas
+
+  /// A column such as `found`, and its value in the row of a read that found a value.
+  struct Presence {
+    std::size_t column;
+    bool if_found;
+  };
+  std::optional<Presence> presence_;
+  /// The kinds of operation (a bit for each Kind) for which an empty cell in the column means false, and for which the column means
+  /// nothing.
+  struct ZeroCells {
+    std::size_t column = 0;
+    std::uint32_t omitted = 0, unused = 0;
+  };
+  std::vector<ZeroCells> zero_cells_;
+  std::map<std::string, std::optional<Kind>> last_kinds_;  ///< by process, if the rows are events
+  Value null_spelling_;                                    ///< "" or 0 if the log writes that instead of null
+  bool starts_empty_ = false;                              ///< the stated initial value is only the log's spelling of null
+  bool never_returned_ = false;                            ///< the current row's return time stands for infinity
 
   std::string operation_;  ///< the current row's operation; set only if --columns has rules (rules.hpp)
   /// By process: the name of its last operation. A completion event that names no operation gets this name.

@@ -150,7 +150,7 @@ TEST(LookAlikes, IncludeKeysThatCountVersions) {
 }
 
 TEST(StepLines, KeepClientsAndDiagramsThatOnlyResembleObjectsAndSteps) {
-  for (const char* text : {"replica1.put(4)\nreplica2.get() -> nil\n", "A.write(4)\nB.write(5)\nA.read() -> 4\nB.read() -> 5\n"})
+  for (const char* text : {"replica1.put(4)\nreplica2.get() -> nil\n", "A.write(4)\nB.write(5)\nB.read() -> 4\n"})
     EXPECT_EQ(test::answer_to(text).verdict, "violated") << text;
   for (const char* text : {"P1: read(x)=1\nP2: write(x,1)\n", "P1: Write(x)1\nP2: Read(x)0\n"})
     EXPECT_EQ(test::answer_to(text).verdict, "satisfied") << text;

@@ -78,17 +78,17 @@ TEST(UnreadInput, AnEventThatSaysFalseIsNoSuccess) {
   const std::string cas = ":f :cas, :value [nil 2]";
   EXPECT_EQ(outcome_of_text(events(cas, ":success false")), "violated");
   EXPECT_EQ(outcome_of_text(events(cas, ":success true")), "satisfied");
-  EXPECT_TRUE(begins_with(outcome_of_text(events(cas, ":swapped? false")), "2: found :swapped? set to false in an event of type :ok"));
-  EXPECT_EQ(outcome_of_text(events(cas, ":swapped? false"), mapping_of("success", "swapped?")), "violated");
-  EXPECT_EQ(outcome_of_text(events(cas, ":swapped? false"), mapping_of("ignore", "swapped?")), "satisfied");
+  EXPECT_TRUE(begins_with(outcome_of_text(events(cas, ":won? false")), "2: found :won? set to false in an event of type :ok"));
+  EXPECT_EQ(outcome_of_text(events(cas, ":won? false"), mapping_of("success", "won?")), "violated");
+  EXPECT_EQ(outcome_of_text(events(cas, ":won? false"), mapping_of("ignore", "won?")), "satisfied");
   EXPECT_TRUE(
       begins_with(outcome_of_text(events(":f :write, :value 2", ":ok? false")), "2: found :ok? set to false in an event of type :ok"));
 }
 
 TEST(UnreadInput, ARowThatSaysFalseIsNoSuccess) {
-  const std::string log = kPutAsPairs + "client=a op=cas key=door expected=1 value=2 swapped=false start=3 end=4\n";
+  const std::string log = kPutAsPairs + "client=a op=cas key=door expected=1 value=2 won=false start=3 end=4\n";
   EXPECT_TRUE(begins_with(outcome_of_text(log), "2: found 'false' for a cas"));
-  EXPECT_EQ(outcome_of_text(log, mapping_of("success", "swapped")), "violated");
+  EXPECT_EQ(outcome_of_text(log, mapping_of("success", "won")), "violated");
 }
 
 TEST(UnreadInput, ADoubtfulUnitTakesNoDuration) {

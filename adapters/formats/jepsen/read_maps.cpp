@@ -112,7 +112,7 @@ class MapReader {
                          [](const FurtherMember& a, const FurtherMember& b) { return a.position < b.position; });
     }
     if (log && !unknown_.empty()) log->notes.push_back(about_unknown());
-    if (log && !result_left_out_.empty()) log->notes.push_back(result_left_out_);
+    if (log && !result_left_out_.empty()) add_note(*log, {"unchecked-results", result_left_out_});
     if (Warning skipped = words_.skipped(); log && !skipped.text.empty()) add_note(*log, std::move(skipped));
     if (log) words_.report(options_);
     if (log) log->time_unit = time_unit();

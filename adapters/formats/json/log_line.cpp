@@ -37,6 +37,15 @@ std::size_t behind_group(std::string_view line, std::size_t at) {
   return std::string_view::npos;
 }
 
+/// The part of a word that may be a log level: without a colour code before it, and the E of glog's E0531 or of Android's E/tag.
+std::string_view level_in_word(std::string_view word) {
+  if (const std::size_t end = word.find_first_not_of("0123456789;"); end != 0 && end != std::string_view::npos && word[end] == 'm')
+    word.remove_prefix(end + 1);
+  const bool has_date = (word.size() == 5 || word.size() == 9) && std::all_of(word.begin() + 1, word.end(), is_digit);
+  if (has_date || word.find('/') == 1) word = word.substr(0, 1);
+  return word.size() == 1 && (word.front() < 'A' || word.front() > 'Z') ? std::string_view() : word;
+}
+
 }  // namespace
 
 std::string_view split_pairs(std::string_view line, std::vector<LogPair>& pairs) {
@@ -82,17 +91,20 @@ bool names_operation(const std::vector<LogPair>& pairs, const names::Names& name
 }
 
 LogWords log_words(std::string_view before) {
-  constexpr std::string_view kBetween = " \t:[]()<>|,";
+  constexpr std::string_view kBetween = " \t:[]()<>|,\x1b";
   LogWords words;
+  if (before.size() >= 3 && before[0] == '<' && before[1] >= '0' && before[1] <= '3' && before[2] == '>') words.level = "error";  // systemd
   bool has_level = false;
   for (std::size_t at = 0; (at = before.find_first_not_of(kBetween, at)) != std::string_view::npos;) {
     const std::string_view word = before.substr(at, before.find_first_of(kBetween, at) - at);
     at += word.size();
-    if (word == "-" || std::any_of(word.begin(), word.end(), is_digit)) continue;
-    if (const std::optional<names::Level> level = has_level ? std::nullopt : names::level_of(word)) {
+    const std::string_view name = level_in_word(word);
+    const bool is_letter_in_text = name.size() == 1 && word.size() == 1 && !words.message.empty();  // "client E"
+    const bool may_be_level = !has_level && !is_letter_in_text && std::none_of(name.begin(), name.end(), is_digit);
+    if (const std::optional<names::Level> level = may_be_level ? names::level_of(name) : std::nullopt) {
       has_level = true;
-      if (level != names::Level::harmless) words.level = word;
-    } else {
+      if (level != names::Level::harmless) words.level = name;
+    } else if (word != "-" && std::none_of(word.begin(), word.end(), is_digit)) {
       words.message += (words.message.empty() ? "" : " ") + std::string(word);
     }
   }

@@ -62,6 +62,13 @@ struct Diagram {
   std::size_t indented_line = 0;
   bool keyless_words = false;             ///< true if some read() has no key, which makes `a` in write(a) a value, not a key
   std::set<std::size_t> time_lines = {};  ///< the line numbers of the rows that are clearly drawn as a timeline: ---W(x)1---R(x)1--->
+  /// A choice of the reader that could as well have gone the other way.
+  struct Ambiguity {
+    std::string code;  ///< of the warning that reports the choice
+    std::string question, advice;
+  };
+  std::vector<Ambiguity> ambiguities = {};
+  std::string other_reading = {};  ///< the code of the ambiguity that the reader must resolve the other way
 };
 
 /// Parses one line of the text and adds it to the diagram. Returns at most `errors_max` errors (0 means all). Precondition: the line is

@@ -17,6 +17,7 @@
 #include "adapters/text/plain_text.hpp"
 #include "adapters/text/refused.hpp"
 #include "adapters/text/utf8.hpp"
+#include "adapters/weighing.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/models/catalogue.hpp"
 
@@ -112,6 +113,7 @@ class LectureReader {
   [[nodiscard]] bool may_be_steps(std::string_view text) const;
   Result<lecture::Program, std::vector<InputError>> read_program(std::string_view text);
   [[nodiscard]] bool plain() const { return diagram_.plain; }
+  [[nodiscard]] std::optional<InputError> deciding_ambiguity(std::string_view text, const History& history) const;
 
  private:
   void read_line(std::string_view line);
@@ -216,11 +218,14 @@ HistoryOrErrors LectureReader::read_diagram_or_steps(std::string_view text) {
   if (!lecture::lists_steps(history ? text.substr(0, kBeginningBytes) : text)) return history;
   const auto share_a_line = [](const lecture::Entry& a, const lecture::Entry& b) { return a.line == b.line; };
   const bool one_a_line = std::adjacent_find(diagram_.entries.begin(), diagram_.entries.end(), share_a_line) == diagram_.entries.end();
-  if (call_lines_.empty() && one_a_line && (!history || may_be_steps(text))) {
+  if (call_lines_.empty() && one_a_line && (!history || may_be_steps(text)) && diagram_.other_reading != "steps-or-diagram") {
     std::vector<OperationPlace> places;
     LectureReader reader(options_, places_ != nullptr ? &places : nullptr);
     reader.steps_.emplace(reader.diagram_, reader.builder_.header());
+    reader.diagram_.other_reading = diagram_.other_reading;
     if (history) {
+      reader.diagram_.ambiguities.push_back({"steps-or-diagram", "found one line for each client, which may be steps in order or concurrent operations",
+                                             "For steps, number the lines (\"1.\", \"2.\"). To show overlap, draw bars such as \"A: |--put x 1--|\""});
       add_note(reader.diagram_, {"steps-or-diagram",
                                  "each line was read as a step that ends before the next line begins; if the operations are "
                                  "concurrent, draw them as in \"A: W(x)1\" or \"A: |--put x 1--|\"",
@@ -228,11 +233,24 @@ HistoryOrErrors LectureReader::read_diagram_or_steps(std::string_view text) {
     }
     if (HistoryOrErrors steps = reader.read(text); steps || !history) {
       if (places_ != nullptr) *places_ = std::move(places);
+      diagram_.ambiguities = std::move(reader.diagram_.ambiguities);
       return steps;
     }
   }
   if (const std::optional<InputError> error = history ? error_as_answer(*history) : std::nullopt) return refused({*error}, options_.errors_max);
   return history;
+}
+
+/// Reads the text again with each ambiguity resolved the other way, and returns a question if that changes a verdict.
+std::optional<InputError> LectureReader::deciding_ambiguity(std::string_view text, const History& history) const {
+  for (const lecture::Diagram::Ambiguity& ambiguity : diagram_.ambiguities) {
+    LectureReader reader(options_);
+    reader.diagram_.other_reading = ambiguity.code;
+    const HistoryOrErrors other = reader.read_diagram_or_steps(text);
+    if (other && verdicts_differ(history, *other, *options_.asked))
+      return InputError{0, ambiguity.question + ", and the verdict depends on it." + std::string(kChoiceBegin) + ambiguity.advice};
+  }
+  return std::nullopt;
 }
 
 void LectureReader::read_step(std::string_view line) {
@@ -478,7 +496,11 @@ void LectureReader::finish_diagram() {
     const lecture::Timing timing = call_lines_.empty() && !steps_ ? lecture::assign_times(diagram_) : by_lines;
     builder_.set_timed(timing.timed);
     if (!timing.note.empty()) header.notes.push_back(timing.note);
-    if (!timing.ambiguity.text.empty()) add_note(header, timing.ambiguity);
+    if (!timing.ambiguity.text.empty()) {
+      add_note(header, timing.ambiguity);
+      diagram_.ambiguities.push_back({timing.ambiguity.code, "found dashes after an operation, which may be its duration or only a drawn line",
+                                      "Replace them with spaces for idle time, or draw a duration as a bar: |--W(x)1--|"});
+    }
     if (timing.by_text && header.object == Object::register_ && !diagram_.program) header.notes.emplace_back("the subscripts were read as process numbers; if they are transaction numbers, pass --format schedule");
     if (header.staleness && !timing.columns) errors_.push_back({0, "\"# staleness:\" is measured in columns, but the columns of this diagram do not represent time"});
   }
@@ -539,7 +561,9 @@ std::string_view take_trimmed_line(std::string_view& text) {
 }  // namespace
 
 HistoryOrErrors read_lecture(std::string_view text, const ReadOptions& options) {
-  HistoryOrErrors history = LectureReader(options).read_diagram_or_steps(text);
+  LectureReader reader(options);
+  HistoryOrErrors history = reader.read_diagram_or_steps(text);
+  if (const auto question = history && options.asked ? reader.deciding_ambiguity(text, *history) : std::nullopt) return Unexpected(std::vector{*question});
   if (history) return history;
   std::vector<InputError> errors = std::move(history).error();
   std::string_view line;

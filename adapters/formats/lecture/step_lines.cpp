@@ -232,14 +232,19 @@ bool remove_final_mark(std::string& text) {
   return false;
 }
 
+struct DottedNames {
+  bool are_objects;
+  bool is_clear;  ///< the spelling of the names and the results of the reads leave little doubt
+};
+
 /// Whether the names in steps such as x.write(4) are objects rather than clients. Every read must return the initial value or what was
 /// written under its own name. Clients can do that too, so unless the names are the usual ones of objects, each must also read, and
 /// only values that no other name writes.
-bool names_are_objects(const std::vector<Entry>& entries, const Header& header, Object object) {
+DottedNames dotted_names(const std::vector<Entry>& entries, const Header& header, Object object) {
   std::map<Value, std::set<Value>> writers;  // by value
   std::map<Value, Value> totals;             // by name: the sum of a counter, or the whole text
   std::set<Value> names, readers;
-  bool exclusive = true;
+  bool exclusive = true, reads_others = false;
   for (const Entry& entry : entries) {
     const SpelledOperation& operation = entry.operations.front();
     const Value& value = operation.value.value;
@@ -258,7 +263,7 @@ bool names_are_objects(const std::vector<Entry>& entries, const Header& header, 
     readers.insert(entry.process);
     for (const Value& part : value.as_array() != nullptr && object != Object::register_ ? *value.as_array() : Value::Array(1, value)) {
       const bool own = writers[part].contains(entry.process);
-      if (!own && !part.is_null() && part != Value(0) && part != header.initial) return false;
+      if (!own && !part.is_null() && part != Value(0) && part != header.initial) reads_others = true;
       exclusive = exclusive && own && writers[part].size() == 1;
     }
   }
@@ -270,8 +275,12 @@ bool names_are_objects(const std::vector<Entry>& entries, const Header& header, 
     const std::string text = unquoted(name);
     return (text.front() >= 'A' && text.front() <= 'Z') || (is_digit(text.back()) && !text.starts_with("reg"));
   };
-  if (std::all_of(names.begin(), names.end(), is_usual)) return true;
-  return exclusive && readers == names && std::none_of(names.begin(), names.end(), may_be_a_client);
+  const bool are_usual = std::all_of(names.begin(), names.end(), is_usual);
+  const bool may_be_clients = !are_usual && std::all_of(names.begin(), names.end(), may_be_a_client);
+  const bool are_words = std::all_of(names.begin(), names.end(), [](const Value& name) { return unquoted(name).size() > 2; });
+  if (reads_others || (may_be_clients && are_words)) return {.are_objects = false, .is_clear = may_be_clients};
+  if (are_usual) return {.are_objects = true, .is_clear = true};
+  return {.are_objects = exclusive && readers == names && std::none_of(names.begin(), names.end(), may_be_a_client), .is_clear = false};
 }
 
 /// Tells the values that were written from words such as "ErrNoKey".
@@ -365,12 +374,16 @@ void StepLines::settle_dotted_names() {
   if (other == entries.end()) return;
   const std::string first = shortened(unquoted(entries.front().process), kStepQuotedMax);
   const std::string names = first + " and " + shortened(unquoted(other->process), kStepQuotedMax) + " were read as ";
-  if (!names_are_objects(entries, header_, diagram_.object)) {
-    return add_note(diagram_,
-                    {"object-or-client", names + "clients of one object; if they are objects, write \"A: " + first + ".read()\""});
+  const DottedNames dotted = dotted_names(entries, header_, diagram_.object);
+  Warning note{"object-or-client", names + "clients of one object; if they are objects, write \"A: " + first + ".read()\""};
+  if (dotted.are_objects != (diagram_.other_reading == note.code)) {
+    for (Entry& entry : entries) entry.operations.front().key = std::exchange(entry.process, Value("client"));
+    note.text = names + "objects used by one client; if they are clients, write \"" + first + ": read()\"";
   }
-  for (Entry& entry : entries) entry.operations.front().key = std::exchange(entry.process, Value("client"));
-  add_note(diagram_, {"object-or-client", names + "objects used by one client; if they are clients, write \"" + first + ": read()\""});
+  add_note(diagram_, note);
+  const std::string question = "found " + first + " before a dot, which may be an object or a client";
+  const std::string advice = "Write \"A: " + first + ".read()\" for an object, or \"" + first + ": read()\" for a client";
+  if (!dotted.is_clear) diagram_.ambiguities.push_back({note.code, question, advice});
 }
 
 std::vector<InputError> StepLines::finish() {

@@ -91,6 +91,14 @@ void shorten_on_time_lines(Diagram& diagram) {
   }
 }
 
+/// Reads the dashes that were durations as separators, and the other way round.
+void reverse_lines(std::vector<Entry>& entries) {
+  for (Entry& entry : entries) {
+    const auto begin = static_cast<Time>(entry.trail.begin), end = static_cast<Time>(entry.trail.end);
+    if (begin != 0) entry.response = (entry.response >= begin ? begin : end) - 1;
+  }
+}
+
 /// Reports the first line that could be either a duration or a separator, if another operation begins within its columns.
 Warning ambiguous_line(const Diagram& diagram) {
   if (!diagram.connected && diagram.time_lines.empty()) return {};
@@ -163,6 +171,7 @@ Timing assign_times(Diagram& diagram) {
       (diagram.indented_line > diagram.leftmost + 2 || !all([&](const Entry& entry) { return diagram.time_lines.contains(entry.line); })))
     return without_times("indented dashes may be either a timeline or an operation's duration");
   shorten_on_time_lines(diagram);
+  if (diagram.other_reading == "ambiguous-line") reverse_lines(diagram.entries);
   const char* const how = diagram.tabs   ? "the columns, with a tab stop every 8 columns"
                           : diagram.bars ? kByBars
                                          : "the columns: operations that share a column are concurrent";
