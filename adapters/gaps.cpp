@@ -215,13 +215,6 @@ const Need* Gaps::first(const Model* model) const {
   return nullptr;
 }
 
-const Need* Gaps::refusal(const Model& model) const {
-  const Need* const need = first(&model);
-  if (need != &needs::kAnswer) return need;
-  if (operations < kExampleOperations) return nullptr;
-  return tried_to_read ? need : codes.contains(needs::kUpdate.code) ? &needs::kUpdate : nullptr;
-}
-
 Gaps gaps_of(const History& history, std::span<const Model* const> models) {
   const std::optional<SubHistory> reads = history.has_scans() ? std::optional(scans::with_reads(history)) : std::nullopt;
   const GapFinder finder(reads ? reads->history : history);
@@ -234,7 +227,9 @@ Gaps gaps_of(const History& history, std::span<const Model* const> models) {
   return gaps;
 }
 
-std::string untested_text(const Need& need) { return "the model is not tested, because " + std::string(need.lack); }
+std::string untested_text(const Need& need) {
+  return "the model is not tested, because " + std::string(need.lack) + " (--allow-untested accepts that)";
+}
 
 Warning warning_of(const Need& need) { return {std::string(need.code), std::string(need.lack) + "; " + std::string(need.advice)}; }
 

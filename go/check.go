@@ -73,6 +73,8 @@ type Options struct {
 	Flags   []string      // additional options for `clio check`, such as "--report=report.html" or "--staleness=500ms"
 	// VersionOrder declares that the recorded versions define the order of each key's updates, like `clio check --version-order`.
 	VersionOrder bool
+	// AllowUntested lets a history satisfy a model that it could not have violated, like `clio check --allow-untested`.
+	AllowUntested bool
 }
 
 // TB is the part of testing.TB that Require uses.
@@ -93,8 +95,7 @@ func Require(t TB, history History, consistency string, more ...string) {
 }
 
 // Check checks a history against one consistency model. It returns an error if the history cannot be checked.
-// Unlike Require, it accepts a history that could not have revealed a violation: the verdict is Satisfied, and the explanation contains a
-// warning.
+// That includes a history that could not have revealed a violation, unless Options.AllowUntested is set.
 func Check(history History, consistency string) (Verdict, error) {
 	return Options{}.Check(history, consistency)
 }
@@ -111,7 +112,7 @@ func (o Options) Require(t TB, history History, consistency string, more ...stri
 		case verdict.Answer != Satisfied:
 			t.Fatalf("clio check -m %s: %s\n%s%s", name, verdict.Answer, verdict.Explanation, in.kept())
 			return
-		case in.provesNothing():
+		case in.provesNothing() && !o.AllowUntested:
 			t.Fatalf("clio check -m %s: there is nothing to check\n%s%s", name, verdict.Explanation, in.kept())
 			return
 		}
@@ -121,7 +122,6 @@ func (o Options) Require(t TB, history History, consistency string, more ...stri
 
 // Check is like the package-level Check, but uses these options.
 func (o Options) Check(history History, consistency string) (Verdict, error) {
-	o.Flags = append([]string{"--allow-untested"}, o.Flags...)
 	verdict, _, err := o.check(history, consistency)
 	return verdict, err
 }
@@ -153,6 +153,9 @@ func (o Options) check(history History, consistency string) (Verdict, *input, er
 	if o.VersionOrder {
 		arguments = append(arguments, "--version-order")
 	}
+	if o.AllowUntested {
+		arguments = append(arguments, "--allow-untested")
+	}
 	verdict, err := in.judge(append(arguments, o.Flags...), o.Timeout)
 	if err != nil {
 		return Verdict{}, nil, fmt.Errorf("clio: %w%s", err, in.kept())
@@ -172,11 +175,10 @@ func program() (string, error) {
 	return path, nil
 }
 
-// provesNothing is true for what the program only warns of: a history of updates alone, or an empty one among joined files.
-// Its earlier versions also passed a history without operations, or without answers.
+// provesNothing is true for what the program only warns of: an empty file among joined ones.
 func (in *input) provesNothing() bool {
 	for _, one := range in.judged {
-		if one.Operations == 0 || one.warns("empty-file") || one.warns("missing-answers") || one.warns("no-reads") {
+		if one.warns("empty-file") {
 			return true
 		}
 	}

@@ -181,7 +181,11 @@ func TestAHistoryThatProvesNothingFails(t *testing.T) {
 	var unanswered clio.Recorder
 	unanswered.Invoke(0, "write", "x", 1).Ok()
 	unanswered.Invoke(0, "read", "x")
-	expectFailure(t, &unanswered, "linearizable", "nothing to check")
+	expectFailure(t, &unanswered, "linearizable", "no result was checked")
+	if verdict, err := clio.Check(&unanswered, "linearizable"); err == nil {
+		t.Errorf("Check: %v", verdict)
+	}
+	clio.Options{AllowUntested: true}.Require(t, &unanswered, "linearizable")
 	lease := clio.Recorder{Object: "../docs/examples/lease.lua"}
 	lease.Invoke("a", "acquire", "backup").Ok(1)
 	lease.Invoke("b", "acquire", "backup").Ok()
@@ -218,13 +222,11 @@ func TestOnlyTheJSONLetsAHistoryPass(t *testing.T) {
 	t.Setenv("ANSWER", `{"operations":2,"warnings":["it has no operations"],"warning_codes":["cut-off"],`+satisfied)
 	clio.Require(t, staleRead(), "linearizable")
 	for answer, phrase := range map[string]string{
-		`{"operations":0,` + satisfied: "there is nothing to check",
-		`{"operations":2,"warnings":["?"],"warning_codes":["no-reads"],` + satisfied:        "there is nothing to check",
-		`{"operations":2,"warnings":["?"],"warning_codes":["missing-answers"],` + satisfied: "there is nothing to check",
-		`{"operations":2,"warnings":["?"],` + satisfied:                                     "gave no verdict",
-		`{"operations":2,"results":[{"verdict":"violated"}]}`:                               "gave no verdict",
-		`{"operations":2,"results":[]}`:                                                     "gave no verdict",
-		`{"operations":2,` + satisfied + "\n{":                                              "gave no verdict",
+		`{"operations":2,"warnings":["?"],"warning_codes":["empty-file"],` + satisfied: "there is nothing to check",
+		`{"operations":2,"warnings":["?"],` + satisfied:                                "gave no verdict",
+		`{"operations":2,"results":[{"verdict":"violated"}]}`:                          "gave no verdict",
+		`{"operations":2,"results":[]}`:                                                "gave no verdict",
+		`{"operations":2,` + satisfied + "\n{":                                         "gave no verdict",
 	} {
 		t.Setenv("ANSWER", answer)
 		expectFailure(t, staleRead(), "linearizable", phrase)

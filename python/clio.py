@@ -403,14 +403,15 @@ class Verdict:
         return f"<{self}>"
 
 
-_UNTESTED = {"no-operations", "missing-answers", "no-reads", "no-updates", "no-update-seen"}
+_UNTESTED = {"no-updates", "no-update-seen"}  # only warnings if no model is named
 
 
 class Verdicts(Dict[str, Verdict]):
     """The verdicts for several models, keyed by model id. True if all models are satisfied and the history could have revealed a violation."""
 
-    def __init__(self, verdicts: Iterable[Verdict], strongest: List[str], warnings: List[str], warning_codes: Iterable[str] = ()) -> None:
+    def __init__(self, verdicts: Iterable[Verdict], strongest: List[str], warnings: List[str], warning_codes: Iterable[str] = (), allow_untested: bool = False) -> None:
         super().__init__((verdict.model, verdict) for verdict in verdicts)
+        self._allow_untested = allow_untested
         self.strongest = strongest  # the satisfied models that no other satisfied model implies
         self.warnings = warnings
         self.warning_codes = list(warning_codes)
@@ -427,7 +428,7 @@ class Verdicts(Dict[str, Verdict]):
         return "\n".join(str(verdict) for verdict in self.values() if not verdict)
 
     def __bool__(self) -> bool:
-        return all(self.values()) and not _UNTESTED.intersection(self.warning_codes)
+        return all(self.values()) and (self._allow_untested or not _UNTESTED.intersection(self.warning_codes))
 
     def __str__(self) -> str:
         return "\n".join(map(str, self.values()))
@@ -443,18 +444,21 @@ Duration = Union[str, int, float]  # "500ms", or a number in the unit of the his
 @overload
 def check(history: History, models: str, *, object: Union[str, "os.PathLike[str]", None] = None, format: Optional[str] = None,
           columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
-          staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False) -> Verdict: ...
+          staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False,
+          allow_untested: bool = False) -> Verdict: ...
 
 
 @overload
 def check(history: History, models: Union[List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
           format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
-          staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False) -> Verdicts: ...
+          staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False,
+          allow_untested: bool = False) -> Verdicts: ...
 
 
 def check(history: History, models: Union[str, List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
           format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None,
-          memory: Optional[int] = None, staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False) -> Union[Verdict, Verdicts]:
+          memory: Optional[int] = None, staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False,
+          allow_untested: bool = False) -> Union[Verdict, Verdicts]:
     """Checks a history against one model, a list of models, or (by default) every model that applies.
 
         clio.check("history.rec", "linearizable")
@@ -474,6 +478,7 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
     staleness -- the bound of bounded-staleness: "500ms", or a number in the unit of the history's times
     settled_after -- for eventual: a read is final if it was called at least this long after the last ok update of its key had returned
     version_order -- declares that the versions define the order of each key's updates, and identify the update that each read observed
+    allow_untested -- lets the history satisfy a model that it could not have violated; otherwise the verdict is unknown if, for example, no read returned
 
     Raises Error if the history cannot be read or a model name is not recognised.
     """
@@ -487,9 +492,10 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
         if limit is not None and not limit > 0:
             raise Error(f"the limit {limit} is not greater than 0")
     source = _source(history, format, None if object is None else os.fsdecode(object))
-    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order)
+    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order, allow_untested=allow_untested)
     library = _library()
-    if library is not None and not columns and (not version_order or hasattr(library, "clio_declare_version_order")):
+    functions = ["clio_declare_version_order"] * version_order + ["clio_allow_untested"] * allow_untested
+    if library is not None and not columns and all(hasattr(library, function) for function in functions):
         judged = _interruptible(partial(_judged_by_library, library, source, ",".join(names), timeout, memory))
     else:
         judged = _judged_by_program(source, ",".join(names), columns, timeout, memory)
@@ -501,7 +507,7 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
     for verdict in verdicts:
         if "advice" in judged and verdict.model in judged["advice"]["models"]:
             verdict.advice = judged["advice"]["hard"]
-    return verdicts[0] if isinstance(models, str) else Verdicts(verdicts, judged["strongest"], warnings, codes)
+    return verdicts[0] if isinstance(models, str) else Verdicts(verdicts, judged["strongest"], warnings, codes, allow_untested)
 
 
 class _Source(NamedTuple):
@@ -514,6 +520,7 @@ class _Source(NamedTuple):
     staleness: Optional[str] = None
     settled_after: Optional[str] = None
     version_order: bool = False
+    allow_untested: bool = False
 
     @property
     def place(self) -> str:
@@ -629,6 +636,8 @@ def _judged_by_library(library: ctypes.CDLL, source: _Source, models: str, timeo
             status = library.clio_load_file_with(ctypes.byref(reading), source.path, ctypes.byref(history), ctypes.byref(text))
         if status == 0 and source.version_order:
             status = library.clio_declare_version_order(history, ctypes.byref(text))
+        if status == 0 and source.allow_untested:
+            library.clio_allow_untested(history)
         if status == 0:
             options = _Options(timeout or 0, memory or 0, os.cpu_count() or 1, 0)
             library.clio_check(history, models.encode(), ctypes.byref(options), ctypes.byref(text))
@@ -651,6 +660,7 @@ def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str,
                "--staleness": source.staleness, "--settled-after": source.settled_after}
     command = [program, "check", "--json", *(f"{option}={value}" for option, value in options.items() if value)]
     command += ["--version-order"] if source.version_order else []
+    command += ["--allow-untested"] if source.allow_untested else []
     run = subprocess.run([*command, "--", source.path or "-"], input=source.text, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     try:
         judged: List[Dict[str, Any]] = [json.loads(line) for line in run.stdout.splitlines()]

@@ -49,7 +49,7 @@ def difference(old, new, path, question, right_status):
         before = run(old, *arguments).returncode
         if before not in (0, 1) or right_status not in (None, before):
             return None
-        now = run(new, *arguments)
+        now = run(new, *arguments, "--allow-untested")  # earlier releases passed a log without results
         if now.returncode != before:
             return f"exit status {now.returncode} instead of {before}\n{now.stdout}{now.stderr}"
         run(old, *arguments, "--certificate", certificate)

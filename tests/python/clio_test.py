@@ -187,7 +187,7 @@ class RecordingTest(ClioTest):
             clio.Recorder(torn)
         self.assertEqual(refused.exception.errno, errno.EEXIST)
         self.assertEqual(torn.read_bytes(), before)
-        verdict = clio.check(torn, "linearizable")
+        verdict = clio.check(torn, "linearizable", allow_untested=True)
         self.assertTrue(verdict)
         self.assertIn("line 3 is truncated", verdict.warnings[0])
         self.assertEqual(verdict.warning_codes[0], "cut-off")
@@ -208,7 +208,7 @@ class RecordingTest(ClioTest):
             with self.assertRaisesRegex(ValueError, "closed"):
                 call()
         self.assertEqual(len(self.lines()), 2)
-        self.assertTrue(clio.check(recorder, "linearizable"))
+        self.assertTrue(clio.check(recorder, "linearizable", allow_untested=True))
 
     def test_a_forked_process_needs_a_recorder_of_its_own(self):
         recorder = self.recorder()
@@ -261,7 +261,7 @@ class KilledTest(ClioTest):
             returned = [line.split() for line in "".join(told).split("\n")[:-1]]
             for what, number, value in returned:
                 self.assertIn((int(number), int(value)), completed if what == "completed" else invoked.values())
-            verdict = clio.check(path, "linearizable")
+            verdict = clio.check(path, "linearizable", allow_untested=True)
             self.assertTrue(verdict, verdict.explanation)
 
 
@@ -419,6 +419,13 @@ class JudgingTest(ClioTest):
         self.assertIn("add a unit", self.answers(late, ["bounded-staleness"], staleness=0.5))
         self.assertEqual(self.answers(late, settled_after="2s")[-1][:2], ("eventual", "satisfied"))
         self.assertIn('found "soon"', self.answers(late, ["eventual"], settled_after="soon"))
+
+    def test_a_log_without_a_result_passes_only_on_request(self):
+        history = [{"process": 0, "op": "write", "key": "x", "value": 1, "call": 0, "return": 1}]
+        self.assertEqual(self.answers(history, ["linearizable"])[0][1], "unknown")
+        self.assertEqual(self.answers(history, ["linearizable"], allow_untested=True)[0][1], "satisfied")
+        self.assertFalse(clio.check(history))
+        self.assertTrue(clio.check(history, allow_untested=True))
 
     def test_the_version_order_shows_a_stale_read_of_a_repeated_value(self):
         history = [{"process": 0, "op": op, "key": "x", "value": 1, "version": version} for op, version in (("write", 1), ("write", 2), ("read", 1))]

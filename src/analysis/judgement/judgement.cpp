@@ -166,11 +166,14 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
   CheckOptions options = question.options;
   if (options.future_reads == FutureReads::allowed && question.warn && has_a_clock(relations.history()))
     options.future_reads = FutureReads::told;
-  const bool refuses = question.refuses_untested && !judgement.classified;
+  const bool refuses = question.refuses_untested;
   const Gaps gaps = refuses ? gaps_of(relations.history(), question.models) : Gaps();
-  const auto unmet_need = [&](const Verdict& verdict) {
-    const bool needs_answers = !textbook::is_schedule_model(*verdict.model);
-    return refuses && needs_answers && verdict.answer == Answer::satisfied ? gaps.refusal(*verdict.model) : nullptr;
+  const bool is_exercise = relations.history().header().typed.as != Typed::As::nothing;
+  const auto unmet_need = [&](const Verdict& verdict) -> const Need* {
+    if (!refuses || verdict.answer != Answer::satisfied || textbook::is_schedule_model(*verdict.model)) return nullptr;
+    const Need* const need = gaps.first(verdict.model);
+    if (need == nullptr || (is_exercise && (need == &needs::kAnswer || judgement.classified))) return nullptr;
+    return need->of_examples || !judgement.classified ? need : nullptr;
   };
   // A script that lacks an argument judges another question.
   const auto unless_misread = [&](const Verdict& verdict) {
@@ -311,7 +314,7 @@ ExitStatus worse(ExitStatus a, ExitStatus b) {
 
 int exit_status(ExitStatus outcome) { return static_cast<int>(outcome); }
 
-Warning no_operations() { return {"no-operations", "the history has no operations: every model holds, and nothing is proved"}; }
+Warning no_operations() { return {"no-operations", "the history has no operations, so nothing is proved"}; }
 
 std::size_t pending_count(const History& history) {
   std::size_t pending = 0;

@@ -191,7 +191,7 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
     const bool by_one = kAnswers.at(rank_of(result)) != Answer::satisfied;
     if (by_one) result["shard"] = text_of(worst->shard);
     const Model* const asked = by_one || !options.refuses_untested ? nullptr : model_named(result.at("model").get<std::string>());
-    const Need* const need = asked == nullptr ? nullptr : gaps.refusal(*asked);
+    const Need* const need = asked == nullptr ? nullptr : gaps.first(asked);
     if (need != nullptr) {
       result = {{"model", result.at("model")}, {"verdict", name_of(Answer::unknown)}, {"reason", untested_text(*need)}};
       merged.outcome = worse(merged.outcome, ExitStatus::unusable);

@@ -108,6 +108,12 @@ bool all_agree(const Judgement& judgement) {
   return first != Answer::unknown && judgement.verdicts.size() > 1 && ids_with(judgement, first).size() == judgement.verdicts.size();
 }
 
+/// True if the history tests none of the models, all for the same reason.
+bool tests_nothing(const Judgement& judgement) {
+  const auto is_untested = [&](const Verdict& verdict) { return !verdict.applies && verdict.reason == judgement.verdicts.front().reason; };
+  return std::all_of(judgement.verdicts.begin(), judgement.verdicts.end(), is_untested);
+}
+
 /// The answer of a classification: a line for each of what holds, what is violated and what is undecided.
 std::string answer_lines(const Judgement& judgement, const TextOptions& options, bool with_undecided = true) {
   const auto line = [&](Answer answer, const std::string& label, const std::string& models) {
@@ -115,6 +121,7 @@ std::string answer_lines(const Judgement& judgement, const TextOptions& options,
     return "  " + options.palette.sign(answer) + " " + options.palette.of(answer, label) + " " +
            wrapped(models, options.width, indent).substr(indent.size()) + "\n";
   };
+  if (tests_nothing(judgement)) return line(Answer::unknown, "every model is unknown:", judgement.verdicts.front().reason);
   const std::vector<std::string> held = ids_with(judgement, Answer::satisfied);
   const std::vector<std::string> violated = ids_with(judgement, Answer::violated);
   const std::vector<std::string> undecided = ids_with(judgement, Answer::unknown);
@@ -244,7 +251,7 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
     const std::vector<const Model*> asked = models_of_an_exercise(history);
     text = title_text(judgement, options.palette) + exercise_lines(judgement, asked, options) +
            (asked.empty() || all_agree(judgement) ? answer_lines(judgement, options) : "") + "  " + sizes(history) + "\n";
-    table = table_text(judgement, options, all_agree(judgement) ? catalogue() : asked);
+    if (!tests_nothing(judgement)) table = table_text(judgement, options, all_agree(judgement) ? catalogue() : asked);
   } else {
     const bool headline_says_it = judgement.verdicts.size() == 1 && !violations.empty();
     text = head_text(judgement, options) + (headline_says_it ? "" : table_text(judgement, options));

@@ -95,7 +95,7 @@ void Watch::abandon(const std::string& why) {
 void Watch::doubt_untested() {
   gaps_.operations = operations_;  // many were judged more than once
   for (Standing& standing : standings_) {
-    const Need* const need = standing.violations == 0 ? gaps_.refusal(*standing.model) : nullptr;
+    const Need* const need = standing.violations == 0 ? gaps_.first(standing.model) : nullptr;
     if (need != nullptr) make_unknown(standing, 1, untested_text(*need) + "; " + std::string(need->advice));
   }
 }

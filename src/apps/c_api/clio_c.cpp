@@ -27,6 +27,7 @@ struct clio_history {
   std::string path;
   clio::History history;
   clio::ReadOptions reading;
+  bool allows_untested = false;
 };
 
 struct clio_object {
@@ -227,6 +228,10 @@ int clio_declare_version_order(clio_history* history, char** error) {
   return status;
 }
 
+void clio_allow_untested(clio_history* history) {
+  if (history != nullptr) history->allows_untested = true;
+}
+
 void clio_free_object(clio_object* object) { delete object; }
 
 size_t clio_history_size(const clio_history* history) { return history == nullptr ? 0 : history->history.size(); }
@@ -250,7 +255,8 @@ int clio_check(const clio_history* history, const char* models, const clio_optio
     question.models = models_of(models);
     question.options.limits = limits_of(options);
     question.options.witness = question.options.keep_witnesses = options != nullptr && options->witness != 0;
-    question.measure_staleness = question.refuses_untested = true;
+    question.measure_staleness = true;
+    question.refuses_untested = !history->allows_untested;
     clio::Judgement judgement = clio::judge(history->path, history->history, question);
     clio::warn_of_unused_durations(judgement, history->reading);
     if (json != nullptr) {

@@ -61,8 +61,7 @@ Exit status (if several apply, the order of precedence is 4, 2, 1, 3, 0):
   0  every model passed with -m holds; without -m, all models were decided (satisfied or violated)
   1  a model passed with -m is violated
   2  bad usage, unreadable input, or a model passed with -m does not apply to the history or
-     is untested, for example because every read failed (see --allow-untested). A history in
-     which no client attempted a read only causes a warning
+     is untested; without -m, no operation returned a result (see --allow-untested)
   3  a model is undecided, because a limit was reached or the check was interrupted
   4  internal error)";
 
@@ -131,7 +130,7 @@ class CheckCommand final : public Command {
     command.add_option("--certificate", certificate_, "Write a certificate: a proof of the verdict that 'clio verify' can check. Requires one model and one history")->type_name("OUT")->group(kOutput);
     CLI::Option* json_file = command.add_option("--json-file", json_file_, "Write the verdicts as JSON, in addition to the usual output")->type_name("OUT")->group(kOutput);
     command.add_option("--junit", junit_, "Write the verdicts as JUnit XML")->type_name("OUT")->group(kOutput);
-    command.add_flag("--allow-untested", allow_untested_, "With -m, do not fail if the history could not have violated the model, for example because every read failed");
+    command.add_flag("--allow-untested", allow_untested_, "Pass even if the history could not have violated the model, for example because no read returned a result");
     command.add_flag("--no-future-reads", no_future_reads_, "Add this rule to every model: a read must not return the value of a write that began after the read ended")
         ->excludes("--certificate");
     colour_.add(command);
@@ -145,6 +144,7 @@ class CheckCommand final : public Command {
     command.add_option("--shard", shard_, "Split the keys into N shards and check only shard K, as in --shard 3/8. Prints JSON for --merge")->type_name("K/N")->group(kSeveral);
     command.add_flag("--merge", merge_, "Combine the results of all shards. Pass the JSON files from --shard as the PATHs")->excludes(json_file)->group(kSeveral);
     CLI::Option* join = command.add_flag("--join", join_, "Check all files together, as parts of one run")->excludes("--shard", "--merge")->group(kSeveral);
+    command.add_flag("--separate", separate_, "Check each file alone, even if the files look like parts of one run")->excludes(join)->group(kSeveral);
     add_choice(command, "--join-processes", join_processes_, {"shared", "per-file"}, "With --join, how to treat a process name that appears in several files: as one client (shared), or as a different client in each file (per-file)")->default_str("stop with an error if the choice matters")->needs(join)->group(kSeveral);
     add_choice(command, "--join-times", join_times_, {"shared", "none"}, "With --join, whether the times in all files come from the same clock (shared) or are ignored (none)")->default_str("shared, but stop with an error if the clocks may differ")->needs(join)->group(kSeveral);
     command.footer(kCheckFooter);
@@ -184,6 +184,7 @@ class CheckCommand final : public Command {
     in_short_ = !alone && models_.empty() && !picture_ && !no_picture_ && !witness_ && !proof_;
     const unsigned side_by_side = alone ? 1 : limits_.jobs();
     reading.jobs = question.options.limits.jobs = alone ? limits_.jobs() : 1;
+    Judgement refusal;  // of files that may be parts of one run
     {
       const StopOnSignal stop;  // what is known is still told
       question.options.limits.interrupted = &StopOnSignal::asked();
@@ -211,8 +212,8 @@ class CheckCommand final : public Command {
           histories, side_by_side, [&](std::size_t i) { return judge_input(join_ ? std::span(inputs) : std::span(inputs).subspan(i, 1), format, reading, question); },
           [&](Judgement judgement) {
             warn_of_unused_durations(judgement, reading);
-            if (!alone && judgement.judged()) {
-              if (auto warning = parts.look_at(judgement.path, judgement.history())) judgement.warnings.push_back(std::move(*warning));
+            if (!alone && !separate_ && judgement.judged()) {
+              if (auto warning = parts.look_at(judgement)) judgement.warnings.push_back(std::move(*warning));
             }
             if (!shard_.empty() && judgement.judged()) json_options_.options_digest = digest_of_options(format, reading, question.slice, judgement.history().header());
             const std::lock_guard lock(printing);
@@ -226,8 +227,21 @@ class CheckCommand final : public Command {
             if (html) html->add(judgement, extras_of(judgement));
             if (certificate && judgement.judged()) certify(judgement, *certificate, console);
           });
+      if (!parts.paths().empty() && !StopOnSignal::asked().load()) {
+        question.decided = nullptr;
+        question.options.explain = question.measure_staleness = question.warn = false;
+        std::vector<Input> together;
+        for (const std::string& path : parts.paths()) together.push_back({.path = path, .error = std::nullopt});
+        refusal.path = together.front().path;
+        refusal.error = parts.objection(judge_input(together, format, reading, question));
+      }
     }
     if (!json_) summarise(reading, console);
+    if (refusal.error) {
+      report(refusal, question.options.limits, console);
+      if (json) json->stream() << judgement_json(refusal, json_options_) << '\n';
+      if (html) html->add(refusal);
+    }
     if (json) json->commit();
     // Where no file was there to be read, there is nothing to report. A history that cannot be read is reported: CI shows it.
     if (std::all_of(inputs.begin(), inputs.end(), [](const Input& input) { return input.error.has_value(); })) return outcome_;
@@ -434,7 +448,7 @@ class CheckCommand final : public Command {
   ColourOption colour_;
   std::vector<std::string> models_;
   std::string shard_;
-  bool merge_ = false, join_ = false, allow_untested_ = false, no_future_reads_ = false;
+  bool merge_ = false, join_ = false, separate_ = false, allow_untested_ = false, no_future_reads_ = false;
   std::string join_processes_, join_times_;
   JsonOptions json_options_;
   bool events_ = false, no_explain_ = false, proof_ = false;

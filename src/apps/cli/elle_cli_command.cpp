@@ -14,6 +14,7 @@
 
 #include "adapters/formats/elle/elles_reading.hpp"
 #include "adapters/formats/jepsen/read_maps.hpp"
+#include "adapters/gaps.hpp"
 #include "adapters/input/input_text.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/scan.hpp"
@@ -44,6 +45,10 @@ Exit status:
   2  bad usage or unreadable input
   3  no result is false, but at least one is unknown
   4  internal error)";
+
+constexpr const char* kNoResult = "no operation returned a result; with --allow-untested, Clio prints true as elle-cli does";
+
+bool has_result(const History& history) { return !gaps_of(history, {}).codes.contains(needs::kAnswer.code); }
 
 /// One of elle-cli's checkers: the object that its histories hold.
 struct ElleChecker {
@@ -158,6 +163,7 @@ class ElleCliCommand final : public Command {
         ->default_str("the sum in the first read")
         ->type_name("N")
         ->take_last();
+    command.add_flag("--allow-untested", allow_untested_, "Print true even if no operation returned a result, as elle-cli does");
     limits_.add(command);
     for (const char* name : {"-s,--cycle-search-timeout", "-t,--plot-timeout", "-b,--max-plot-bytes"}) {
       command.add_option(name, without_effect_, "Ignored")->type_name("N")->take_last()->group(kAccepted);
@@ -205,7 +211,7 @@ class ElleCliCommand final : public Command {
     std::set<std::string> anomaly_types = {};  ///< only with --verbose
   };
 
-  OutputFile& open_in_directory(Outputs& outputs, const std::string& name, std::optional<Derived> kind) const {
+  OutputFile& open_in_directory(Outputs& outputs, const std::string& name, Derived kind) const {
     std::error_code failed;
     std::filesystem::create_directories(directory_, failed);  // open() says what is wrong
     return outputs.open({"--directory", directory_ + "/" + name, kind});
@@ -213,7 +219,7 @@ class ElleCliCommand final : public Command {
 
   ExitStatus run_workload_checker(const WorkloadChecker& checker, Console& console) const {
     Outputs outputs(console, files_);
-    OutputFile* const evidence = directory_.empty() ? nullptr : &open_in_directory(outputs, "report.json", std::nullopt);
+    OutputFile* const evidence = directory_.empty() ? nullptr : &open_in_directory(outputs, "report.json", Derived::validity);
     ExitStatus outcome = ExitStatus::holds;
     for (const std::string& file : files_) {
       const Result<jepsen::CheckerResult, InputError> result = check_workload(file, checker, console);
@@ -253,8 +259,10 @@ class ElleCliCommand final : public Command {
       console.err << file << ": warning: " << ignored << '\n';
     try {
       jepsen::CheckerResult result = checker.check(events);
-      if (result.answer == Answer::satisfied && !checker.update.empty() && events.ok_reads().empty())
-        console.err << file << ": warning: no read succeeded, so nothing was checked; Jepsen reports true in this case\n";
+      const auto counts_no_read = [](const auto& field) { return field.first == "reads-count" && field.second.to_json() == "0"; };
+      const bool is_untested =
+          checker.update.empty() ? std::any_of(result.fields.begin(), result.fields.end(), counts_no_read) : events.ok_reads().empty();
+      if (result.answer == Answer::satisfied && is_untested && !allow_untested_) throw jepsen::Unjudgeable(kNoResult);
       return result;
     } catch (const jepsen::Unjudgeable& reason) {
       return jepsen::CheckerResult{.answer = Answer::unknown, .fields = {}, .explanation = reason.what()};
@@ -291,7 +299,12 @@ class ElleCliCommand final : public Command {
   [[nodiscard]] Judged judge_file(const std::string& file, const ElleChecker& checker, Console& console) const {
     Result<elle::Readings, std::vector<InputError>> readings = read_file(file, checker);
     if (!readings) return {.judgement = judge(file, Unexpected(std::move(readings).error()), {})};
+    const bool is_untested = !allow_untested_ && !has_result(readings->history);
     Judged judged = judge_with_anomalies(file, std::move(readings->history), checker);
+    if (judged.answer == Answer::satisfied && is_untested) {
+      console.err << file << ": unknown, because " << kNoResult << '\n';
+      judged.answer = Answer::unknown;
+    }
     if (judged.answer != Answer::satisfied || !readings->as_elle) return judged;
     HistoryOrErrors& other = *readings->as_elle;
     if (other && judge_history(file, std::move(other).value(), checker, asked_, false).answer == Answer::satisfied) return judged;
@@ -425,7 +438,7 @@ class ElleCliCommand final : public Command {
   std::vector<std::string> files_;
   std::string model_, consistency_models_ = "strict-serializable", anomalies_, format_, directory_;
   std::string without_effect_;
-  bool verbose_ = false, negative_balances_ = false;
+  bool verbose_ = false, negative_balances_ = false, allow_untested_ = false;
   std::size_t group_size_ = 0;
   std::optional<std::int64_t> total_amount_;
   LimitOptions limits_;

@@ -88,6 +88,7 @@ class WatchCommand final : public Command {
         ->default_str(short_decimals(kStatusSeconds, 3) + " on a terminal, else never")
         ->type_name("SECONDS")
         ->check(number_from(0.001));
+    command.add_flag("--allow-untested", allow_untested_, "Pass even if the recording could not have violated the model");
     command.add_flag("--proof", proof_, "Also print each step of the reasoning behind a violation");
     command.add_flag("--json", json_, "Print one line of JSON for each event");
     colour_.add(command);
@@ -232,7 +233,7 @@ class WatchCommand final : public Command {
     } else if (const std::optional<ExitStatus> over = tell(watch, watch.finish(), console)) {
       return *over;
     } else {
-      watch.doubt_untested();
+      if (!allow_untested_) watch.doubt_untested();
       tell_unknown(watch, console);
     }
     if (const std::optional<std::string> wrong = file.rewritten(out_of_time_)) throw UsageError(path_ + ": " + *wrong);
@@ -351,7 +352,7 @@ class WatchCommand final : public Command {
   std::string path_, object_, checkpoint_;
   std::vector<std::string> models_;
   std::atomic<bool> out_of_time_{false};
-  bool keep_going_ = false, proof_ = false, json_ = false;
+  bool keep_going_ = false, allow_untested_ = false, proof_ = false, json_ = false;
   std::optional<double> idle_, status_every_;
   std::uint64_t memory_mib_ = 1024;
   double timeout_ = 60;

@@ -181,7 +181,9 @@ std::string answer_file(std::string_view name, std::string_view bytes) {
   if (!loaded) return problem(loaded.error().front());
   if (loaded->history.size() > kOperationsMax) return too_large(name, loaded->history.size());
   const OrderedJson beside = editable(*loaded, bytes);
-  return answer(judge(std::string(name), std::move(loaded), question()), beside);
+  Question asked = question();
+  asked.refuses_untested = true;
+  return answer(judge(std::string(name), std::move(loaded), asked), beside);
 }
 
 }  // namespace

@@ -44,7 +44,7 @@ TEST(WatchCommand, TellsTheLineAndExitsWithOne) {
 TEST(WatchCommand, GoesOnFromItsCheckpoint) {
   const test::TemporaryFolder folder;
   const std::string recording = folder.write("run.rec", kBeginning), checkpoint = recording + ".watch";
-  EXPECT_EQ(watch({"--checkpoint", checkpoint, recording}).status, 0);
+  EXPECT_EQ(watch({"--allow-untested", "--checkpoint", checkpoint, recording}).status, 0);
   std::ofstream(recording, std::ios::app) << kStaleEnd;
   const Said said = watch({"--checkpoint", checkpoint, recording});
   EXPECT_EQ(said.status, 1);

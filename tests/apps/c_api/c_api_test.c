@@ -58,6 +58,8 @@ static void text_is_loaded_and_judged(void) {
 
   EXPECT(clio_load_text("", 0, "native", &history, &said) == CLIO_OK);
   EXPECT(clio_history_size(history) == 0);
+  EXPECT(clio_check(history, NULL, NULL, NULL) == CLIO_UNUSABLE);
+  clio_allow_untested(history);
   EXPECT(clio_check(history, NULL, NULL, &said) == CLIO_OK);
   EXPECT(contains(said, "\"warnings\":["));
   clio_free_text(said);

@@ -74,7 +74,8 @@ const std::vector<WorkloadCase> kWorkloadCases{
     {"ASecondAddStartsAnew", {"set-full"}, "0 done add 1; 1 done read #{}; 0 invoke add 1; 0 info add 1", 3, R"("attempt-count":1)"},
     {"FullSetIgnoresOtherElements", {"set-full"}, "0 done add 1; 1 done read [1 1 9]", 0, R"("attempt-count":1)"},
 
-    {"CounterWithoutReads", {"counter"}, "0 done add 1", 0, R"("reads":[])"},
+    {"CounterWithoutReads", {"counter"}, "0 done add 1", 3, "no operation returned a result"},
+    {"CounterWithoutReadsOnRequest", {"counter", "--allow-untested"}, "0 done add 1", 0, R"("reads":[])"},
     {"CounterWithinBounds", {"counter"}, "0 done add 2; 0 invoke add 5; 1 done read 4; 1 done read 2", 0, "[[2,4,7],[2,2,7]]"},
     {"CounterTooLow", {"counter"}, "0 done add 2; 1 done read 1", 1, "returned 1; expected 2 to 2"},
     {"AFailedAddNeverCounts", {"counter"}, "0 invoke add 2; 1 done read 2; 0 fail add 2", 1, R"("errors":[[0,2,0]])"},
@@ -123,11 +124,8 @@ TEST(ElleCliSamples, GetTheLinesThatElleClisTestsExpect) {
       {"long-fork", "long-fork.edn", "false"}};
   for (const auto& [model, name, word] : samples) {
     const std::string file = peer_histories() + "/elle-cli/jepsen/" + name;
-    const bool unread = std::string(model) == "counter";  // elle-cli's samples of counters have no read
-    const std::string warning =
-        unread ? file + ": warning: no read succeeded, so nothing was checked; Jepsen reports true in this case\n" : "";
-    EXPECT_EQ(run_clio({"elle-cli", "--model", model, "--group-size", "3", file}).text,
-              std::string(warning).append(file).append(" \t ").append(word) + "\n");
+    // elle-cli's samples of counters have no read.
+    EXPECT_EQ(run_clio({"elle-cli", "--allow-untested", "--model", model, "--group-size", "3", file}).text, file + " \t " + word + "\n");
   }
 }
 

@@ -47,7 +47,7 @@ TEST_F(JoinedLogs, KeepTheirMarksAndTheirUnit) {
 
 TEST_F(JoinedLogs, WeighUnknownWordsTogether) {
   const std::string bob = folder_.write("bob.csv", "process,op,key,value,call,return,err\nbob,read,k,,30,40,ErrAbsent\n");
-  EXPECT_EQ(join("linearizable", table("late.csv", "ann,write,k,7,35,45\n"), bob), 0) << said_;
+  EXPECT_EQ(join("linearizable", table("late.csv", "ann,write,k,7,35,45\nann,read,k,7,50,55\n"), bob), 0) << said_;
   const std::string ann = table("ann.csv", "ann,write,k,7,10,20\nann,write,j,7,35,45\n");
   EXPECT_EQ(join("linearizable", ann, bob), 2) << said_;
   EXPECT_TRUE(said("ok=ErrAbsent")) << said_;
@@ -73,17 +73,26 @@ TEST_F(JoinedLogs, AreRefusedIfTheyStateDifferentUnits) {
 TEST_F(JoinedLogs, AreNamedWhenJudgedAloneAndViolateTogether) {
   const std::string ann = table("ann.csv", "ann,write,k,7,10,20\n"), bob = table("bob.csv", "bob,write,j,1,25,26\nbob,read,k,,30,40\n");
   for (const auto& paths : {std::vector{folder_.path().string()}, std::vector{ann, bob}}) {
-    EXPECT_EQ(check(paths), 0);
-    EXPECT_TRUE(said("look like parts of one run")) << said_;
+    EXPECT_EQ(check(paths), 2);
+    EXPECT_TRUE(said("look like parts of one run, so their separate verdicts may be wrong")) << said_;
   }
   EXPECT_EQ(check({"--join", "-m", "linearizable", folder_.path().string()}), 1) << said_;
   EXPECT_TRUE(said("Operation 0 is in " + ann + ":2; operation 2 is in " + bob + ":3.")) << said_;
   EXPECT_EQ(join("sequential", ann, bob), 0) << said_;
 }
 
+TEST_F(JoinedLogs, PassSeparatelyIfJoiningChangesNothingOrTheUserSaysSo) {
+  const std::string ann = table("ann.csv", "ann,write,k,7,10,20\nann,read,k,7,21,22\n");
+  const std::string right = table("bob.csv", "bob,write,k,8,30,40\nbob,read,k,8,41,42\n");
+  const std::string stale = table("eve.csv", "eve,read,k,,30,40\n");
+  EXPECT_EQ(check({"-m", "linearizable", ann, right}), 0) << said_;
+  EXPECT_EQ(check({"-m", "linearizable", ann, stale}), 2) << said_;
+  EXPECT_EQ(check({"-m", "linearizable", "--separate", ann, stale}), 0) << said_;
+}
+
 TEST_F(JoinedLogs, AreNotSuspectedOfSeparateRuns) {
   const std::string run = "ann,write,k,7,10,20\nbob,read,k,7,30,40\n";
-  EXPECT_EQ(check({table("1.csv", run), table("2.csv", run), table("3.csv", "eve,write,other,1,1,2\n")}), 0);
+  EXPECT_EQ(check({table("1.csv", run), table("2.csv", run), table("3.csv", "eve,read,other,,1,2\n")}), 0);
   EXPECT_FALSE(said("parts of one run")) << said_;
 }
 

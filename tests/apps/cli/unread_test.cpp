@@ -54,8 +54,8 @@ TEST_F(Unread, BoundsThatTheScriptNeverReadsKeepASuccessOpen) {
 }
 
 TEST_F(Unread, AnAddThatAnswersItsOwnAmountIsNamed) {
-  EXPECT_EQ(check("h.csv", "process,op,value,result\na,add,2,2\na,add,2,2\na,read,,4\n", {"-m", "sequential"}), 0);
-  EXPECT_TRUE(says("were not checked; if updates return the sums, add --object tally"));
+  EXPECT_EQ(check("h.csv", "process,op,value,result\na,add,2,2\na,add,2,2\na,read,,4\n", {"-m", "sequential"}), 2);
+  EXPECT_TRUE(says("If each is the new sum, add --object tally"));
 }
 
 TEST_F(Unread, ABoundIsReadAlthoughItLooksLikeTheRowsNumber) {
@@ -76,7 +76,7 @@ TEST_F(Unread, AWatchSaysThatNothingWasAnswered) {
 {"invoke":0,"process":0,"op":"read","key":"x","time":1}
 {"complete":0,"status":"fail","time":2}
 )";
-  EXPECT_EQ(run({"watch", "--idle", "0", folder_.write("r.rec", recording)}), 0);
+  EXPECT_EQ(run({"watch", "--idle", "0", folder_.write("r.rec", recording)}), 3);
   EXPECT_TRUE(says("no result was checked"));
 }
 
@@ -85,7 +85,7 @@ TEST_F(Unread, AnAnswerOfAnUpdateIsNamed) {
                   "{:process 0 :type :invoke :f :add :value 2}\n{:process 0 :type :ok :f :add :value 2 :output 9}\n"
                   "{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 2}\n",
                   {"-m", "linearizable"}),
-            0);
+            2);
   EXPECT_TRUE(says(":output, were ignored"));
 }
 

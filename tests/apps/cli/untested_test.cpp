@@ -53,7 +53,7 @@ TEST_F(Untested, EveryModelNeedsUpdatesThatAnswersShow) {
   EXPECT_EQ(status("linearizable", folder_.write("empty.jsonl", "")), 2);
   expect_refusal(needs::kAnswer, {"-m", "linearizable", rounds({kWrite, kLostRead})});
   expect_refusal(needs::kUpdate, {"-m", "linearizable", rounds({kFailedWrite, kReadOfNothing})});
-  expect_refusal(needs::kUpdate, {"-m", "linearizable", rounds({kFailedWrite})});
+  expect_refusal(needs::kAnswer, {"-m", "linearizable", rounds({kFailedWrite})});
   expect_refusal(needs::kSeenUpdate, {"-m", "sequential", rounds({kWrite, kReadOfNothing})});
 }
 
@@ -106,12 +106,25 @@ TEST_F(Untested, FewAnswersAmongManyFailuresGetAWarning) {
 
 TEST_F(Untested, AViolationCountsAllTheSame) { EXPECT_EQ(status("linearizable", rounds({kWrite, kReadOfNothing})), 1); }
 
-TEST_F(Untested, AnExampleAndAHistoryWithoutReadsGetOnlyAWarning) {
-  for (const std::string& file : {rounds({kWrite, kLostRead}, "short.jsonl", 2), rounds({kWrite}, "writes.jsonl")}) {
-    const test::Said said = test::run_clio({"check", "--json", "-m", "linearizable", file});
-    EXPECT_EQ(said.status, 0);
-    EXPECT_NE(said.text.find("\"no-reads\""), std::string::npos) << said.text;
+TEST_F(Untested, ALogWithoutAResultNeverPasses) {
+  for (const std::string& file : {rounds({kWrite, kLostRead}, "short.jsonl", 2), rounds({kWrite}, "one.jsonl", 1), rounds({kWrite})}) {
+    expect_refusal(needs::kAnswer, {"-m", "linearizable", file});
+    expect_refusal(needs::kAnswer, {file});
+    EXPECT_EQ(test::run_clio({"elle-cli", "--model", "cas-register", file}).status, 3);
+    EXPECT_EQ(test::run_clio({"elle-cli", "--model", "cas-register", "--allow-untested", file}).status, 0);
   }
+  const std::string recording = folder_.write("h.rec", R"({"clio_recording":1}
+{"invoke":0,"process":0,"key":"x","time":0,"op":"write","value":1}
+{"complete":0,"time":1,"status":"ok"}
+)");
+  EXPECT_EQ(test::run_clio({"watch", "--idle", "0", recording}).status, 3);
+  EXPECT_EQ(test::run_clio({"watch", "--idle", "0", "--allow-untested", recording}).status, 0);
+}
+
+TEST_F(Untested, AnExerciseNeedsNoResult) {
+  const std::string exercise = folder_.write("writes.history", "P1: W(x)1\nP2:       W(x)2\n");
+  EXPECT_EQ(status("linearizable", exercise), 0);
+  EXPECT_EQ(test::run_clio({"check", exercise}).status, 0);
 }
 
 TEST_F(Untested, JoinedFilesCountTogether) {
