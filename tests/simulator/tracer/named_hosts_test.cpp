@@ -90,6 +90,14 @@ TEST_F(NamedHosts, LearnTheirAddressByConnectingADatagramSocket) {
   EXPECT_EQ(script_prints(1, connected + "print(attempt(s.send, b'x'))"), "ENETUNREACH\n");
 }
 
+TEST_F(NamedHosts, DataThatIsReadWithPreadMustBeOnTheDisk) {
+  const std::string opened = "import os; f = os.open('/tmp/kv-data', os.O_RDWR | os.O_CREAT | os.O_APPEND); ";
+  EXPECT_EQ(script_prints(0, opened + "socket(AF_INET, SOCK_DGRAM).sendto(b'x', ('volume-0', 80)); os.write(f, b'x')"), "");
+  run->simulator().go_silent(0);
+  EXPECT_EQ(script_prints(0, opened + "print(os.pread(f, 1, 0))"), "b'x'\n");
+  EXPECT_NE(run->simulator().data_beyond_faults().find("recovers data from /tmp/kv-data"), std::string::npos);
+}
+
 TEST_F(NamedHosts, AllListenOnTheSamePort) {
   start_script(0, "serve(listener(('master-0', 5432)))");
   start_script(1, "serve(listener(('0.0.0.0', 5432)))");

@@ -120,6 +120,13 @@ Outcome open_real(FileSystem& files, Call& call, const OpenRequest& request, con
   return answer(result);
 }
 
+/// Logs are often opened for appending and reading. If the name suggests one, only a real read(2) counts, which WrittenFile notices.
+bool may_read_back(const OpenRequest& request, const Place& place) {
+  if ((request.flags & (O_WRONLY | O_TRUNC)) != 0) return false;
+  const auto is_in_name = [&](const char* word) { return place.path.find(word) != std::string::npos; };
+  return !request.has(O_APPEND) || std::ranges::none_of(std::array{"log", "out", "err", ".txt"}, is_in_name);
+}
+
 Outcome open_path(FileSystem& files, Call& call, const OpenRequest& request) {
   const bool exclusive = request.has(O_CREAT | O_EXCL);
   const Place place =
@@ -141,8 +148,7 @@ Outcome open_path(FileSystem& files, Call& call, const OpenRequest& request) {
   if (S_ISFIFO(mode)) return call.refuse(ENXIO, "opens a named pipe (FIFO), which the simulator does not support");
   if (S_ISCHR(mode) || S_ISBLK(mode)) return open_device(call, request, place);
   if (place.is_read_only && (request.writes() || request.has(O_TRUNC))) return fail(EROFS);
-  // Logs are often opened for appending and reading. WrittenFile notices if such a file is really read.
-  if ((request.flags & (O_WRONLY | O_APPEND | O_TRUNC)) == 0) files.reads_back(call, key_of(place.status), place.outside);
+  if (may_read_back(request, place)) files.reads_back(call, key_of(place.status), place.outside);
   if (request.writes()) {
     require_no_reader_of_original(files, call, place.outside);
   } else {
