@@ -365,12 +365,8 @@ void Linter::look_at_sessions() {
     report("touching-operations", touching,
            subject + " called no later than the return time of the process's previous operation" +
                (uncertainty != 0 ? ", allowing for the clock uncertainty" : "") + " (first: " + op_text(*touching.first) +
-               "): the model 'linearizable' treats the two operations as concurrent, unless they are on the same key",
+               "): Clio keeps the process's order, but a finer clock would also order them with the operations of other processes",
            subject + " called just as the previous one returns; is the clock too coarse?");
-  }
-  if (touching.count != 0 && history_.header().typed.as == Typed::As::diagram) {
-    const std::string brief = "a process's operations touch, so linearizable orders them only if they share a key";
-    report("touching-operations", touching, brief + " (first: " + op_text(*touching.first) + ")", brief);
   }
   if (abandoned.count != 0 && !recorded_by_clio()) {
     report("abandoned-operations", abandoned,

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/across_keys.hpp"
 #include "checker/asynchronous/asynchronous.hpp"
 #include "checker/decisions.hpp"
 #include "checker/engines/counter_bounds.hpp"
@@ -34,6 +35,18 @@ bool judged_for(const Model& model, const History& history) {
   return false;
 }
 
+/// The check across keys is incomplete, so the violation of another model may be the only evidence against linearizable.
+void refute_by_weaker_model(const History& history, std::span<const Verdict> verdicts, Verdict& linearizable) {
+  const auto refutes = [&](const Verdict& other) {
+    const bool follows = implies_on(history, kLinearizable, *other.model, true) || implies(kStrictSerializable, *other.model);
+    return other.answer == Answer::violated && other.model->change == Change::none && follows;
+  };
+  const auto by = std::find_if(verdicts.begin(), verdicts.end(), refutes);
+  if (by == verdicts.end()) return;
+  linearizable = {.model = linearizable.model, .answer = Answer::violated, .counterexample = by->counterexample, .spent = linearizable.spent,
+                  .engine = std::string(by->model->id) + " is violated", .implied_by = by->model};
+}
+
 std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options, Chosen chosen) {
   const History& history = relations.history();
   CheckOptions own = options;
@@ -44,8 +57,13 @@ std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::spa
     no_ops.settle(verdict);
     doubt_unsure_cas(history, verdict);
   };
+  const bool may_be_refuted = models.size() > 1 && keys_may_conflict(relations);
+  const auto is_provisional = [&](const Verdict& verdict) {
+    return may_be_refuted && *verdict.model == kLinearizable && verdict.applies && verdict.answer != Answer::violated;
+  };
   if (options.decided) {
     own.decided = [&](const Verdict& verdict) {
+      if (is_provisional(verdict)) return;
       const bool may_be_doubted = history.header().version_order || (verdict.counterexample && history.transactional());
       if (!may_be_doubted && verdict.future_read == FutureRead::not_needed) return options.decided(verdict);
       Verdict doubted = verdict;
@@ -55,6 +73,11 @@ std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::spa
   }
   std::vector<Verdict> verdicts = decide_models(relations, models, own, kTinyHistoryMax, chosen);
   for (Verdict& verdict : verdicts) doubt(verdict);
+  for (Verdict& verdict : verdicts) {
+    if (!is_provisional(verdict)) continue;
+    refute_by_weaker_model(history, verdicts, verdict);
+    if (options.decided) options.decided(verdict);
+  }
   return verdicts;
 }
 
@@ -126,55 +149,36 @@ std::vector<Verdict> classify(const BaseRelations& relations, const CheckOptions
   return verdicts;
 }
 
-namespace {
-
-bool holds(const Verdict& verdict) { return verdict.answer == Answer::satisfied; }
-
-std::vector<const Model*> strongest_of(const History& history, std::span<const Verdict> verdicts, bool gaps) {
+std::vector<const Model*> strongest(const History& history, std::span<const Verdict> verdicts) {
+  const auto holds = [](const Verdict& verdict) { return verdict.answer == Answer::satisfied; };
   std::vector<const Model*> strongest;
   for (const Verdict& verdict : verdicts) {
     if (!holds(verdict)) continue;
     const bool implied = std::any_of(verdicts.begin(), verdicts.end(), [&](const Verdict& other) {
-      return holds(other) && !(*other.model == *verdict.model) && implies_on(history, *other.model, *verdict.model, gaps);
+      return holds(other) && !(*other.model == *verdict.model) && implies_on(history, *other.model, *verdict.model, true);
     });
     if (!implied) strongest.push_back(verdict.model);
   }
   return strongest;
 }
 
-bool fails(const Verdict& verdict) { return verdict.answer == Answer::violated; }
-
-std::vector<const Model*> weakest_of(const History& history, std::span<const Verdict> verdicts, bool gaps) {
+std::vector<const Model*> weakest_violated(const History& history, std::span<const Verdict> verdicts) {
+  const auto fails = [](const Verdict& verdict) { return verdict.answer == Answer::violated; };
   std::vector<const Model*> weakest;
   for (const Verdict& verdict : verdicts) {
     if (!fails(verdict)) continue;
     const bool implies_another = std::any_of(verdicts.begin(), verdicts.end(), [&](const Verdict& other) {
-      return fails(other) && !(*other.model == *verdict.model) && implies_on(history, *verdict.model, *other.model, gaps);
+      return fails(other) && !(*other.model == *verdict.model) && implies_on(history, *verdict.model, *other.model, true);
     });
     if (!implies_another) weakest.push_back(verdict.model);
   }
   return weakest;
 }
 
-/// Gaps are asked for only where an implication may hang on them: it costs a walk over the history.
-bool gaps_for(const History& history, std::span<const Verdict> verdicts, bool (*counts)(const Verdict&)) {
-  const auto counted = std::count_if(verdicts.begin(), verdicts.end(), counts);
-  const bool linearizable = std::any_of(verdicts.begin(), verdicts.end(), [&](const Verdict& v) { return counts(v) && *v.model == kLinearizable; });
-  return history.empty() || (linearizable && counted > 1 && history.timed() && BaseRelations(history).gaps());
-}
-
-}  // namespace
-
-std::vector<const Model*> strongest(const History& history, std::span<const Verdict> verdicts) { return strongest_of(history, verdicts, gaps_for(history, verdicts, holds)); }
-
-std::vector<const Model*> strongest(const BaseRelations& relations, std::span<const Verdict> verdicts) {
-  return strongest_of(relations.history(), verdicts, relations.history().empty() || relations.gaps());
-}
-
-std::vector<const Model*> weakest_violated(const History& history, std::span<const Verdict> verdicts) { return weakest_of(history, verdicts, gaps_for(history, verdicts, fails)); }
+std::vector<const Model*> strongest(const BaseRelations& relations, std::span<const Verdict> verdicts) { return strongest(relations.history(), verdicts); }
 
 std::vector<const Model*> weakest_violated(const BaseRelations& relations, std::span<const Verdict> verdicts) {
-  return weakest_of(relations.history(), verdicts, relations.history().empty() || relations.gaps());
+  return weakest_violated(relations.history(), verdicts);
 }
 
 }  // namespace clio

@@ -29,11 +29,16 @@ namespace clio {
 ///   non-transactional models do not require such an order, so they do not imply a session guarantee.
 [[nodiscard]] inline bool implies_on(const History& history, const Model& stronger, const Model& weaker, bool gaps) {
   if (history.header().version_order && is_session_guarantee(weaker) && stronger.unit == Unit::operation)
-    return implies(stronger, kSequential, gaps) || (stronger == kRegular && weaker == kReadYourWrites && gaps);
-  return implies(stronger, weaker, gaps) && !(judged_as_plain_lists(stronger, history) && weaker.unit == Unit::transaction);
+    return implies(stronger, kSequential) || (stronger == kRegular && weaker == kReadYourWrites && gaps);
+  return implies(stronger, weaker) && !(judged_as_plain_lists(stronger, history) && weaker.unit == Unit::transaction);
 }
 
-/// True if the model requires its order to respect session order. For linearizability, session order applies only within each key.
+/// True if the model's order relates operations on different keys.
+[[nodiscard]] inline bool orders_across_keys(const Model& model, const History& history) {
+  return model.scope == Scope::all_keys || (model == kLinearizable && !history.header().only_real_time);
+}
+
+/// True if the model requires its order to respect session order.
 [[nodiscard]] inline bool keeps_sessions(const Model& model, const History& history) {
   return model.extends == Base::real_time ? !history.header().only_real_time : model.extends != Base::reads_from;
 }

@@ -133,7 +133,7 @@ class Namer {
       return Anomaly::read_your_writes_violation;
     const bool went_back = known.size() == 2 && first.relation == Relation::reads_from && in_process(known.back());
     if (went_back && !has(newer, Relation::reads_from)) return Anomaly::non_monotonic_read;
-    if (model_.extends == Base::real_time) return went_back ? Anomaly::non_monotonic_read : Anomaly::stale_read;
+    if (model_.extends == Base::real_time && on_one_key()) return went_back ? Anomaly::non_monotonic_read : Anomaly::stale_read;
     if (has(known, Relation::real_time)) return Anomaly::stale_read;
     const auto fact = [&](std::size_t i) { return is(i, Relation::session_order) || is(i, Relation::reads_from); };
     if (!all(known, fact))
@@ -153,7 +153,7 @@ class Namer {
     const auto reader = [&](std::size_t i) { return case_.process(case_.read(*link(i).read).by); };
     if (all(derived_, [&](std::size_t i) { return reader(i) == reader(derived_.front()); }) && crossed_on_one_key())
       return Anomaly::non_monotonic_read;
-    if (model_.extends == Base::real_time) return Anomaly::stale_read;
+    if (model_.extends == Base::real_time && on_one_key()) return Anomaly::stale_read;
     if (crossed_on_one_key() || crossed_writers()) return Anomaly::divergence;
     // Whether the reading's source precedes the newer write by facts alone.
     const auto missed_unseen = [&](std::size_t i) { return all(link(i).path, [&](std::size_t on) { return !link(on).concluded(); }); };
@@ -162,10 +162,11 @@ class Namer {
     }
     return Anomaly::other_cycle;
   }
-  [[nodiscard]] bool crossed_on_one_key() const {
+  [[nodiscard]] bool crossed_on_one_key() const { return has(cycle_, Relation::write_order) && on_one_key(); }
+  [[nodiscard]] bool on_one_key() const {
     const History& history = case_.core().history();
     const auto key = [&](std::size_t i) { return history.key(case_.operations(link(i).from).front()); };
-    return has(cycle_, Relation::write_order) && all(cycle_, [&](std::size_t i) { return key(i) == key(cycle_.front()); });
+    return all(cycle_, [&](std::size_t i) { return key(i) == key(cycle_.front()); });
   }
   /// Writes of several keys whose orders, as read, do not fit the orders of their writers (2+2W).
   [[nodiscard]] bool crossed_writers() const {

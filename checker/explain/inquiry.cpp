@@ -142,7 +142,7 @@ class Inquiry {
     for (int a = 0; a < case_.size(); ++a) {
       for (int b = 0; b < case_.size(); ++b) {
         const OpId first = case_.operations(a).front(), second = case_.operations(b).front();
-        if (a == b || (model_.scope == Scope::per_key && h.key(first) != h.key(second))) continue;
+        if (a == b || (!orders_across_keys(model_, h) && h.key(first) != h.key(second))) continue;
         const bool timed = is_base(model_, Relation::real_time) && in_real_time_order(h, first, second);
         if (keeps_sessions(model_, h, first, second) && in_session_order(h, first, second) && !(timed && model_.extends == Base::real_time))
           add({.from = a, .to = b, .relation = Relation::session_order});

@@ -169,7 +169,7 @@ constexpr std::array kTransactionModels{&kStrictSerializable, &kSerializable,   
                                         &kWritesFollowReads,  &kAdyaSerializable, &kAdyaSnapshotIsolation, &kAdyaReadCommitted};
 
 constexpr std::array kImplications{
-    Implication{&kLinearizable, &kSequential, true},        Implication{&kLinearizable, &kCache, false},
+    Implication{&kLinearizable, &kSequential, false},       Implication{&kLinearizable, &kCache, false},
     Implication{&kSequential, &kCausal, false},             Implication{&kSequential, &kCausalConvergent, false},
     Implication{&kSequential, &kCache, false},              Implication{&kCausal, &kWeakCausal, false},
     Implication{&kCausal, &kPram, false},                   Implication{&kCausal, &kReadYourWrites, false},
@@ -206,10 +206,10 @@ const Model* model_named(std::string_view id) {
 
 std::span<const Implication> implications() { return kImplications; }
 
-bool implies(const Model& stronger, const Model& weaker, bool gaps) {
+bool implies(const Model& stronger, const Model& weaker, bool /*gaps*/) {
   if (stronger == weaker) return true;
   return std::any_of(kImplications.begin(), kImplications.end(), [&](const Implication& step) {
-    return *step.stronger == stronger && (gaps || !step.needs_gaps) && implies(*step.weaker, weaker, gaps);
+    return *step.stronger == stronger && implies(*step.weaker, weaker);
   });
 }
 

@@ -80,7 +80,7 @@ std::string wrong_edge(const History& history, const Model& model, const Edge& e
   const std::string name = "the " + std::string(name_of(edge.relation)) + " edge from " + named(edge.from) + " to " + named(edge.to);
   if (!knows(history, model, edge)) return name + " is of a kind that " + std::string(model.id) + " does not use";
   const bool same_key = history.key(edge.from) == history.key(edge.to);
-  if (!same_key && (model.scope == Scope::per_key)) return name + " connects operations on different keys";
+  if (!same_key && !orders_across_keys(model, history)) return name + " connects operations on different keys";
   if (edge.key && (history.key(edge.from) != *edge.key || !same_key)) return name + " is labelled with a key that one of these operations does not use";
   bool holds = true;
   switch (edge.relation) {

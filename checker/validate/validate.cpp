@@ -30,10 +30,11 @@ std::size_t count_transactions(const History& history, std::span<const OpId> ope
   return count;
 }
 
-/// The parts that the model judges separately.
+/// The parts that the model judges separately. For linearizable, each key is followed by all keys together, under a key that is not in use.
 std::map<KeyId, std::vector<OpId>> parts_of(const History& history, const Model& model, std::span<const OpId> operations) {
   std::map<KeyId, std::vector<OpId>> parts;
   for (const OpId op : operations) parts[model.scope == Scope::per_key ? history.key(op) : KeyId{}].push_back(op);
+  if (parts.size() > 1 && orders_across_keys(model, history)) parts[id_at<KeyId>(history.key_count())].assign(operations.begin(), operations.end());
   return parts;
 }
 

@@ -4,6 +4,7 @@
 
 #include <span>
 
+#include "checker/across_keys.hpp"
 #include "checker/check.hpp"
 #include "checker/decisions.hpp"
 #include "checker/engines/counter_bounds.hpp"
@@ -19,7 +20,12 @@ constexpr std::uint64_t kShownMax = 3;
 
 /// As check() chooses, but with the path forced.
 Finding decide(const BaseRelations& relations, const Model& model, Budget& budget, Path path) {
-  if (model == kLinearizable) return decide_linearizable(relations, budget, path);
+  if (model == kLinearizable) {
+    Finding by_key = decide_linearizable(relations, budget, path);
+    const bool was_guessed = path == Path::guess && by_key.answer == Answer::satisfied;
+    Finding whole = check_across_keys(relations, std::move(by_key), budget);
+    return was_guessed && whole.answer == Answer::violated ? Finding::unknown(whole.engine, "the guess fits only each key") : whole;
+  }
   if (model == kCache) return decide_cache(relations, budget, path);
   if (model == kSequential) return decide_sequential(relations, budget, path);
   if (judged_by_bounds(model, relations.history())) return decide_by_bounds(relations, model);

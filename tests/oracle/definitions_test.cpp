@@ -57,7 +57,12 @@ TEST(Definitions, RealTimeModelsKeepTheOrderOfAProcessOnOneKey) {
     expect_verdict("P1: W(x)1\nP2:     R(x)-", *model, true);
     expect_verdict("# object: counter\nP1: A(c)1\nP1:     R(c)0", *model, false);
   }
-  expect_verdict("P1: W(x)1\nP1:     R(y)-\nP2: W(y)1\nP2:     R(x)-", kLinearizable, true);
+  expect_verdict("P1: W(x)1\nP1:     R(y)-\nP2: W(y)1\nP2:     R(x)-", kRegular, true);
+}
+
+TEST(Definitions, LinearizableKeepsTheOrderOfAProcessAcrossKeys) {
+  expect_verdict("P1: W(x)1\nP1:     R(y)-\nP2: W(y)1\nP2:     R(x)-", kLinearizable, false);
+  expect_verdict("P1: W(x)1\nP1:     R(y)-\nP2: W(y)1\nP2:     R(x)1", kLinearizable, true);
 }
 
 TEST(Definitions, TwoProcessesThatTouchAtOneInstantMayTakeTurnsEitherWay) {

@@ -50,6 +50,13 @@ class LongRuns : public testing::Test {
       for (const Path path : {Path::fast, Path::guess, Path::search, Path::complete}) compare_path(relations, *model, path);
       if (*model == kSequential && run.object == Object::queue) compare_path(relations, *model, Path::automatic);
       if (*model == kLinearizable && run.keys == 1) compare_later_methods(relations);
+      if (*model != kLinearizable || !*holds || relations.gaps()) continue;
+      // The engine checks each key, and check() also the order across keys.
+      Model across_keys = kLinearizable;
+      across_keys.scope = Scope::all_keys;
+      const std::optional<bool> has_one_order = has_order(run, across_keys, kReferenceStatesMax);
+      if (!has_one_order) models.pop_back();
+      if (has_one_order == false) expected_[model] = Answer::violated;
     }
     // check() has its evidence validated. Alone a model has helpers, and together the models settle each other.
     // Without time for shrinking, the validator gets a core as its engine gave it.

@@ -11,6 +11,7 @@
 
 #include "checker/history/user_object.hpp"
 #include "tests/oracle/object_contents.hpp"
+#include "tests/oracle/reference_evaluator.hpp"
 
 namespace clio::oracle {
 namespace {
@@ -112,6 +113,11 @@ bool holds_with_bound(const History& h, Wide bound) {
                          return returns_before(h, a, b, reads_by_name(h, b) ? bound : 0) ||
                                 (is_earlier_in_its_process(h, a, b) && (bound == 0 || !(reads_by_name(h, a) || reads_by_name(h, b))));
                        }});
+}
+
+/// Precondition: each key is linearizable.
+bool has_one_order_of_all_keys(const History& h) {
+  return h.key_count() < 2 || h.object() == Object::user || h.size() > kParticipantsMax || Reference(h).satisfies(kLinearizable);
 }
 
 bool each_read_holds_alone(const History& h) {
@@ -227,7 +233,7 @@ std::vector<OpId> final_by_definition(const History& h) {
 std::optional<bool> asynchronous_verdict(const History& h, const Model& model) {
   if (h.transactional()) return std::nullopt;
   const bool has_times = h.timed() || h.empty();
-  if (model == kLinearizable) return has_times ? std::optional(holds_with_bound(h, 0)) : std::nullopt;
+  if (model == kLinearizable) return has_times ? std::optional(holds_with_bound(h, 0) && has_one_order_of_all_keys(h)) : std::nullopt;
   if (h.object() == Object::mutex || h.object() == Object::stack) return std::nullopt;
   if (model == kEventual) return eventual_verdict(h);
   if (!has_times || !object_has_reads(h)) return std::nullopt;

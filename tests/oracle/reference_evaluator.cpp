@@ -110,7 +110,10 @@ bool Reference::satisfies(const Model& model) const {
   CLIO_ASSERT(applies(model));
   if (as_transactions(model)) return TransactionReference(*history_).satisfies(model);
   if (bounds_apply(model)) return reads_keep_bounds(model);
-  for (const Set universe : judged_apart(model)) {
+  std::vector<Set> universes = judged_apart(model);
+  // One order of all keys. With gaps, the orders of the keys always merge into one (Herlihy and Wing 1990).
+  if (model == kLinearizable && universes.size() > 1 && !gaps()) universes.push_back(bit(participants_.size()) - 1);
+  for (const Set universe : universes) {
     const bool holds = history_->object() == Object::register_ ? some_choice_holds(model, universe) : some_replay_holds(model, universe);
     if (!holds) return false;
   }
@@ -164,7 +167,7 @@ Matrix Reference::base_of(const Model& model, const Choice& choice) const {
   switch (model.extends) {
     case Base::causal: return transitive_closure(either(reads_from(choice), so));
     case Base::session_order: return transitive_closure(so);
-    case Base::real_time:  // a choice is about one key here
+    case Base::real_time:
     case Base::causal_and_real_time: return transitive_closure(either(either(reads_from(choice), so), rt));
     case Base::reads_from: return transitive_closure(reads_from(choice));
   }

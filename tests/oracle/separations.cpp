@@ -16,7 +16,7 @@ std::vector<Pair> pairs_outside_the_lattice(std::span<const Model* const> rows) 
   std::vector<Pair> pairs;
   for (const Model* holds : rows) {
     for (const Model* fails : rows) {
-      if (!implies(*holds, *fails, false)) pairs.push_back({holds, fails});
+      if (!implies(*holds, *fails)) pairs.push_back({holds, fails});
     }
   }
   return pairs;
@@ -44,22 +44,22 @@ void Separations::see(const Reference& reference) {
     applies.push_back(reference.applies(*model));
     holds.push_back(applies.back() && reference.satisfies(*model));
   }
-  see(applies, holds, reference.gaps());
+  see(applies, holds);
 }
 
 void Separations::see(const TransactionReference& reference) {
   std::vector<bool> applies;
   for (const Model* model : rows_) applies.push_back(reference.applies(*model));
-  see(applies, reference.satisfied(rows_), false);
+  see(applies, reference.satisfied(rows_));
 }
 
-void Separations::see(const std::vector<bool>& applies, const std::vector<bool>& holds, bool gaps) {
+void Separations::see(const std::vector<bool>& applies, const std::vector<bool>& holds) {
   refuted_.clear();
   for (std::size_t a = 0; a < rows_.size(); ++a) {
     for (std::size_t b = 0; b < rows_.size(); ++b) {
       if (!holds[a] || !applies[b] || holds[b]) continue;
       seen_[a][b] = true;
-      if (refuted_.empty() && implies(*rows_[a], *rows_[b], gaps)) refuted_ = std::string(rows_[a]->id) + " holds and " + std::string(rows_[b]->id) + " fails";
+      if (refuted_.empty() && implies(*rows_[a], *rows_[b])) refuted_ = std::string(rows_[a]->id) + " holds and " + std::string(rows_[b]->id) + " fails";
     }
   }
 }
@@ -83,21 +83,6 @@ std::vector<Plan> longer_separations() {
   add({write(0, 0, 1), write(0, 1, 1), write(1, 0, 2), write(1, 1, 2), read(2, 1, 1), read(2, 0, 2), read(2, 1, 2), read(2, 0, 1)});
   // Weak-causal without writes-follow-reads: likewise, the writes of x being known through P1's own read of them.
   add({write(0, 0, 1), read(0, 0, 1), read(0, 0, 2), write(0, 1, 1), read(0, 1, 1), read(0, 0, 1), read(0, 0, 2), write(1, 0, 2)});
-  // Linearizable without monotonic writes, and without writes-follow-reads: everything may have happened at the instant at which all intervals touch.
-  const auto timed = [&](Step step, Time call, Time response) {
-    step.call = call;
-    step.response = response;
-    plans.back().timed = true;
-    plans.back().steps.push_back(step);
-  };
-  plans.emplace_back();
-  timed(write(0, 0, 1), 0, 5), timed(write(0, 1, 1), 5, 9), timed(read(1, 1, 1), 0, 5), timed(read(1, 0, 0), 5, 9);
-  plans.emplace_back();
-  timed(write(0, 0, 1), 0, 9), timed(read(1, 0, 1), 0, 5), timed(write(1, 1, 1), 5, 9), timed(read(2, 1, 1), 0, 5), timed(read(2, 0, 0), 5, 9);
-  // Linearizable without monotonic reads: as for cache above.
-  plans.emplace_back();
-  timed(write(0, 0, 1), 0, 5), timed(write(0, 1, 1), 5, 9), timed(write(1, 1, 2), 0, 5), timed(write(1, 0, 2), 5, 9);
-  timed(read(2, 0, 2), 0, 5), timed(read(2, 1, 1), 5, 9), timed(read(2, 0, 1), 11, 12), timed(read(2, 1, 2), 14, 15);
   return plans;
 }
 

@@ -19,8 +19,7 @@ struct Pair {
   friend bool operator==(const Pair&, const Pair&) = default;
 };
 
-/// Every ordered pair of the rows outside the lattice's transitive closure, in table order. Implications that need gaps do not count: where the operations of a
-/// process touch, linearizable separates from every other row.
+/// Every ordered pair of the rows outside the lattice's transitive closure, in table order.
 [[nodiscard]] std::vector<Pair> pairs_outside_the_lattice(std::span<const Model* const> rows = operation_models());
 /// Those of the rows over transactions that no pair of rows over operations is: for the others a history of plain operations says the same.
 [[nodiscard]] std::vector<Pair> pairs_of_transactions();
@@ -39,7 +38,7 @@ class Separations {
   [[nodiscard]] std::string refuted_claim() const { return refuted_; }
 
  private:
-  void see(const std::vector<bool>& applies, const std::vector<bool>& holds, bool gaps);
+  void see(const std::vector<bool>& applies, const std::vector<bool>& holds);
   [[nodiscard]] std::size_t row_of(const Model& model) const;
 
   std::span<const Model* const> rows_;

@@ -91,7 +91,8 @@ Plan freed(Plan plan, Chosen chosen) {
 
 bool is_plain_read(const Step& step) { return step.kind == Kind::read; }
 
-/// `changed` has the operations of `original` in the same order. Their versions stay as ambiguous as they were there.
+/// Checks each key separately. `changed` has the operations of `original` in the same order. Their versions stay as ambiguous as they were
+/// there.
 bool is_linearizable(const Plan& changed, const History& original) {
   const History history = declared(changed);
   OpId next{};
@@ -100,7 +101,9 @@ bool is_linearizable(const Plan& changed, const History& original) {
     row.value = builder.value(history.value_at(row.value));
     row.expected = builder.value(history.value_at(row.expected));
   };
-  return satisfied_by_definition(retold(history, all_operations(history), history.header(), retell).history, kLinearizable);
+  Model on_each_key = kLinearizable;
+  on_each_key.id = "linearizable on each key";
+  return satisfied_by_definition(retold(history, all_operations(history), history.header(), retell).history, on_each_key);
 }
 
 bool is_regular(const Plan& plan) {

@@ -257,6 +257,12 @@ Text replayed(const History& history, const Verdict& verdict, const Facts& facts
   return because("the verifier rejected the verdict's evidence: " + why);
 }
 
+bool is_violated_across_keys(const History& history, const Verdict& verdict) {
+  if (*verdict.model != kLinearizable || !verdict.counterexample) return false;
+  const std::vector<OpId>& operations = verdict.counterexample->operations;
+  return std::any_of(operations.begin(), operations.end(), [&](OpId op) { return history.key(op) != history.key(operations.front()); });
+}
+
 /// A certificate of linearizability of the history with earlier reads, under a head that names the history itself and the bound.
 Text of_bounded_staleness(const History& history, const Verdict& verdict, Budget& budget) {
   const Time bound = history.header().staleness.value_or(0);
@@ -286,7 +292,7 @@ Result<std::string, std::string> make(const History& history, const Verdict& ver
   if (verdict.model->change != Change::none) {
     return because(std::string(verdict.model->id) + " checks each read against a separate order, which certificates do not support (docs/certificates.md)");
   }
-  const verify::Row* const row = verify::row_named(verdict.model->id);
+  const verify::Row* const row = is_violated_across_keys(history, verdict) ? &verify::kLinearizableAcrossKeys : verify::row_named(verdict.model->id);
   if (row == nullptr) return because("the verifier does not know this model");
   verify::Steps steps{std::uint64_t{1} << 62, [&] { stop_if_spent_now(&budget); }};
   const Facts facts(history, *row, steps);

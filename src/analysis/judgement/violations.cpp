@@ -18,8 +18,8 @@ namespace clio {
 namespace {
 
 /// The version order takes some implications away.
-bool implies_here(const History& history, const Model& stronger, const Model& weaker, bool gaps) {
-  return history.header().version_order ? implies_on(history, stronger, weaker, gaps) : implies(stronger, weaker, gaps);
+bool implies_here(const History& history, const Model& stronger, const Model& weaker) {
+  return history.header().version_order ? implies_on(history, stronger, weaker, true) : implies(stronger, weaker);
 }
 
 bool has(const std::vector<OpId>& sorted, OpId op) { return std::binary_search(sorted.begin(), sorted.end(), op); }
@@ -75,7 +75,7 @@ void rename_if_its_guarantee_holds(TellingViolation& violation, const Judgement&
   violation.renamed = std::move(copy);
 }
 
-const Model* best_known(const History& history, const TellingViolation& violation, bool gaps) {
+const Model* best_known(const History& history, const TellingViolation& violation) {
   // Linearizable headlines only its own story.
   const Model* const own = violation.verdicts.front()->model;
   // Our read-committed also forbids some fractured reads. What databases call so is Adya's level.
@@ -87,7 +87,7 @@ const Model* best_known(const History& history, const TellingViolation& violatio
     if (verdict->counterexample->operations != violation.counterexample->operations) continue;
     refuted.push_back(verdict->model);
     std::copy_if(violation.implied.begin(), violation.implied.end(), std::back_inserter(refuted),
-                 [&](const Model* stronger) { return *stronger != kLinearizable && implies_here(history, *stronger, *verdict->model, gaps); });
+                 [&](const Model* stronger) { return *stronger != kLinearizable && implies_here(history, *stronger, *verdict->model); });
   }
   for (const Model* known : kKnownModels) {
     if (misleads(*known) || (*known == kCausal && !is_about_causality(violation.counterexample->anomaly))) continue;
@@ -97,15 +97,13 @@ const Model* best_known(const History& history, const TellingViolation& violatio
   return own;
 }
 
-bool has_gaps(const History& history) { return history.timed() && BaseRelations(history).gaps(); }
-
 /// True if `weaker` is violated, and `stronger` has to be violated too.
-bool follows_from(const History& history, const Verdict& stronger, const Verdict& weaker, bool gaps) {
-  return weaker.counterexample && *weaker.model != *stronger.model && implies_here(history, *stronger.model, *weaker.model, gaps);
+bool follows_from(const History& history, const Verdict& stronger, const Verdict& weaker) {
+  return weaker.counterexample && *weaker.model != *stronger.model && implies_here(history, *stronger.model, *weaker.model);
 }
 
-bool is_weakest(const Verdict& verdict, const Judgement& judgement, bool gaps) {
-  return std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& other) { return follows_from(judgement.history(), verdict, other, gaps); });
+bool is_weakest(const Verdict& verdict, const Judgement& judgement) {
+  return std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& other) { return follows_from(judgement.history(), verdict, other); });
 }
 
 /// True if the story's picture violates the verdict's model too.
@@ -116,29 +114,29 @@ bool shows(const TellingViolation& story, const Verdict& verdict, const History&
 }
 
 /// True if the story's picture violates the verdict's model because it violates a weaker one.
-bool shows_by_implication(const TellingViolation& story, const Verdict& verdict, const History& history, bool gaps) {
-  const auto implies_it = [&](const Verdict* told) { return follows_from(history, verdict, *told, gaps); };
+bool shows_by_implication(const TellingViolation& story, const Verdict& verdict, const History& history) {
+  const auto implies_it = [&](const Verdict* told) { return follows_from(history, verdict, *told); };
   if (std::none_of(story.verdicts.begin(), story.verdicts.end(), implies_it)) return false;
   return *verdict.model != kCache || history.object() != Object::list || shows(story, verdict, history);  // several lists are an exception
 }
 
 /// True if the verdict violates a model that people know, and none of the stories shows why.
-bool fills_a_gap(const Verdict& verdict, const std::vector<TellingViolation>& stories, const Judgement& judgement, bool gaps) {
+bool fills_a_gap(const Verdict& verdict, const std::vector<TellingViolation>& stories, const Judgement& judgement) {
   return std::any_of(kKnownModels.begin(), kKnownModels.end(), [&](const Model* model) {
     const Verdict* const known = verdict_on(judgement, *model);
-    if (known == nullptr || !known->counterexample || !implies_here(judgement.history(), *model, *verdict.model, gaps)) return false;
+    if (known == nullptr || !known->counterexample || !implies_here(judgement.history(), *model, *verdict.model)) return false;
     return std::none_of(stories.begin(), stories.end(), [&](const TellingViolation& story) {
-      return std::any_of(story.verdicts.begin(), story.verdicts.end(), [&](const Verdict* told) { return implies_here(judgement.history(), *model, *told->model, gaps); });
+      return std::any_of(story.verdicts.begin(), story.verdicts.end(), [&](const Verdict* told) { return implies_here(judgement.history(), *model, *told->model); });
     });
   });
 }
 
 /// Drops the story of linearizable if a weaker model tells of the same stale read. That story's picture violates both.
-void drop_repeated_stale_read(const History& history, std::vector<TellingViolation>& stories, bool gaps) {
+void drop_repeated_stale_read(const History& history, std::vector<TellingViolation>& stories) {
   if (stories.empty() || *stories.front().verdicts.front()->model != kLinearizable || stories.front().verdicts.size() > 1) return;
   const Counterexample& first = *stories.front().counterexample;
   const auto repeats = [&](const TellingViolation& other) {
-    return other.counterexample->blamed == first.blamed && follows_from(history, *stories.front().verdicts.front(), *other.verdicts.front(), gaps) &&
+    return other.counterexample->blamed == first.blamed && follows_from(history, *stories.front().verdicts.front(), *other.verdicts.front()) &&
            other.verdicts.front()->model->change == Change::none;
   };
   if (first.anomaly == Anomaly::stale_read && std::any_of(stories.begin() + 1, stories.end(), repeats)) stories.erase(stories.begin());
@@ -161,10 +159,9 @@ std::string fault_in_words(const History& history, const Model& model, const Cou
 }  // namespace
 
 const Verdict* weakest_violated(const Judgement& judgement) {
-  const bool gaps = has_gaps(judgement.history());
   std::vector<const Verdict*> distinct;
   for (const Verdict& verdict : judgement.verdicts) {
-    if (!verdict.counterexample || !is_weakest(verdict, judgement, gaps)) continue;
+    if (!verdict.counterexample || !is_weakest(verdict, judgement)) continue;
     const auto same = [&](const Verdict* other) { return same_reason(*other, verdict, false); };
     if (std::none_of(distinct.begin(), distinct.end(), same)) distinct.push_back(&verdict);
   }
@@ -180,8 +177,7 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
   const auto asked_first = [&](const Verdict* verdict) { return first != nullptr && *verdict->model == *first; };
   std::stable_partition(violated.begin(), violated.end(), asked_first);
   const History& history = judgement.history();
-  const bool gaps = has_gaps(history);
-  const auto weakest = [&](const Verdict* verdict) { return is_weakest(*verdict, judgement, gaps); };
+  const auto weakest = [&](const Verdict* verdict) { return is_weakest(*verdict, judgement); };
   const auto says_more = [&](const Verdict* verdict) {
     return *verdict->model == kLinearizable && std::any_of(violated.begin(), violated.end(), [&](const Verdict* other) {
              return weakest(other) && real_time_says_more(*verdict->counterexample, *other, judgement);
@@ -196,17 +192,17 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
     const auto same = std::find_if(telling.begin(), telling.end(), [&](const TellingViolation& t) { return is_alike(t) && shows(t, *verdict, history); });
     if (same != telling.end()) {
       same->verdicts.push_back(verdict);
-    } else if (wanted || std::none_of(telling.begin(), telling.end(), is_alike) || fills_a_gap(*verdict, telling, judgement, gaps)) {
+    } else if (wanted || std::none_of(telling.begin(), telling.end(), is_alike) || fills_a_gap(*verdict, telling, judgement)) {
       telling.push_back({.counterexample = &*verdict->counterexample, .verdicts = {verdict}, .implied = {}});
     }
   }
-  if (judgement.classified && (first == nullptr || *first != kLinearizable)) drop_repeated_stale_read(judgement.history(), telling, gaps);
+  if (judgement.classified && (first == nullptr || *first != kLinearizable)) drop_repeated_stale_read(judgement.history(), telling);
   for (TellingViolation& violation : telling) {
     for (const Verdict* other : violated) {
       const bool told_here = std::find(violation.verdicts.begin(), violation.verdicts.end(), other) != violation.verdicts.end();
-      if (judgement.classified && !told_here && shows_by_implication(violation, *other, history, gaps)) violation.implied.push_back(other->model);
+      if (judgement.classified && !told_here && shows_by_implication(violation, *other, history)) violation.implied.push_back(other->model);
     }
-    violation.headline = asked_first(violation.verdicts.front()) ? violation.verdicts.front()->model : best_known(judgement.history(), violation, gaps);
+    violation.headline = asked_first(violation.verdicts.front()) ? violation.verdicts.front()->model : best_known(judgement.history(), violation);
     rename_if_its_guarantee_holds(violation, judgement);
   }
   return telling;

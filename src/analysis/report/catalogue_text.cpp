@@ -79,7 +79,7 @@ std::string definition_text(const Model& model) {
     case Change::settled: return "the final reads must see all successful updates, applied in any order; per key; needs final reads (marked in the file, or by --settled-after); any object with reads, and queues";
   }
   return "a read must see " + text_of(model) + "; arb extends " + std::string(text_of(model.extends)) + "; one arb for " + std::string(text_of(model.agreed_by)) + "; " +
-         (model.scope == Scope::per_key ? "per key" : "over all keys") + (model.needs_times ? "; needs times" : "") +
+         (model.scope == Scope::per_key && model != kLinearizable ? "per key" : "over all keys") + (model.needs_times ? "; needs times" : "") +
          (model.unit == Unit::operation ? "" : model.unit == Unit::transaction ? "; over transactions" : "; over operations or transactions") + "; " +
          std::string(text_of(model.judged));
 }
@@ -89,8 +89,7 @@ std::vector<Implication> direct_implications() {
   std::vector<Implication> direct;
   for (const Implication& step : implications()) {
     const bool composed = std::any_of(implications().begin(), implications().end(), [&](const Implication& first) {
-      return *first.stronger == *step.stronger && !(*first.weaker == *step.weaker) && (step.needs_gaps || !first.needs_gaps) &&
-             implies(*first.weaker, *step.weaker);
+      return *first.stronger == *step.stronger && !(*first.weaker == *step.weaker) && implies(*first.weaker, *step.weaker);
     });
     if (!composed) direct.push_back(step);
   }
@@ -102,25 +101,24 @@ class LatticeDrawing {
   std::string draw() {
     for (const Model* model : catalogue()) {
       const bool top = std::none_of(direct_.begin(), direct_.end(), [&](const Implication& step) { return *step.weaker == *model; });
-      if (top) draw(*model, "", "", "");
+      if (top) draw(*model, "", "");
     }
     return std::move(text_);
   }
 
  private:
   // As deep as the table is high, never as deep as an input.
-  void draw(const Model& model, const std::string& lead, const std::string& rest, std::string_view note) {
+  void draw(const Model& model, const std::string& lead, const std::string& rest) {
     std::vector<const Implication*> below;
     for (const Implication& step : direct_) {
       if (*step.stronger == model) below.push_back(&step);
     }
     const bool drawn_before = !drawn_.insert(model.id).second;
-    text_ += lead + std::string(model.id) + (drawn_before && !below.empty() ? " (above)" : "") + std::string(note) + "\n";
+    text_ += lead + std::string(model.id) + (drawn_before && !below.empty() ? " (above)" : "") + "\n";
     if (drawn_before) return;
     for (const Implication* step : below) {
       const bool last = step == below.back();
-      draw(*step->weaker, rest + (last ? "└─ " : "├─ "), rest + (last ? "   " : "│  "),
-           step->needs_gaps ? "  (if there are gaps between a process's operations)" : "");
+      draw(*step->weaker, rest + (last ? "└─ " : "├─ "), rest + (last ? "   " : "│  "));
     }
   }
 

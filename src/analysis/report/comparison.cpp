@@ -41,7 +41,6 @@ constexpr std::array kShortestSeparations{
     "P1: W(x)1 R(y)-\nP2: W(y)1 R(x)-\n",
     "P1:             R(x)1 R(x)-\nP2: W(x)2 W(x)1\n",
     "P1:             R(x)1 R(y)-\nP2: W(y)1 W(x)1\n",
-    "P1: R(x)1\nP1:     R(y)-\nP2: W(y)1\nP2:     W(x)1\n",
     "P1: W(x)1 W(x)2 [R(x)- R(x)2]\n",
     "P1: W(x)1 W(y)1\nP2:             [R(x)- R(y)1]\n",
     "P1: [R(x)- W(x)1]\nP2: [R(x)- W(x)2]\n",
@@ -53,13 +52,11 @@ constexpr std::array kShortestSeparations{
     "P1: W(x)1 R(x)1 R(x)2 R(x)1\nP2: W(x)2\n",
     "P1:       R(x)1 W(x)2 R(x)2 R(x)-\nP2: W(x)1\n",
     "P1:       R(x)1 W(y)1 R(y)1 R(x)-\nP2: W(x)1\n",
-    "P1: W(x)1\nP2: R(x)1\nP2:     W(y)1\nP3: R(y)1\nP3:     R(x)-\n",
     "P1: W(x)1\nP2:       R(x)1 W(y)1\nP3:                   [R(y)1 R(x)-]\n",
     "P1: W(x)1 R(y)-       R(y)1 R(x)1\nP2: W(y)2 W(x)2 W(y)1\n",
     "P1: W(x)1 R(x)1 R(x)2 W(y)1 R(y)1 R(x)1 R(x)2\nP2: W(x)2\n",
     "P1: W(x)1 W(y)1\nP2: W(x)2 W(y)2\nP3:             R(y)1 R(x)2 R(y)2 R(x)1\n",
     "P1: W(x)1 W(y)1\nP2: W(y)2 W(x)2\nP3:             R(x)2 R(x)1 R(y)1 R(y)2\n",
-    "P1: W(x)1\nP1:     W(y)1\nP2: W(y)2\nP2:     W(x)2\nP3: R(x)2     R(x)1 R(y)2\nP3:     R(y)1\n",
 };
 
 /// Written by hand, for the pairs that the search does not cover.
@@ -86,15 +83,15 @@ bool is_among(std::span<const Model* const> models, const Model& model) {
 }
 
 /// The lattice, and what joins its two halves on a history without transactions: there, serializable is sequential, and
-/// strict-serializable is linearizable with session order.
-bool implies_where_both_judge(const Model& from, const Model& to, bool gaps) {
-  if (implies(from, to, gaps)) return true;
+/// strict-serializable is linearizable.
+bool implies_where_both_judge(const Model& from, const Model& to) {
+  if (implies(from, to)) return true;
   if (textbook::is_schedule_model(from) || textbook::is_schedule_model(to)) return false;
   if (from.unit == Unit::operation && to.unit == Unit::transaction) {
-    const bool orders_each_key = from == kLinearizable || from == kBoundedStaleness || implies(from, kCache);
-    if (orders_each_key && implies(kAdyaSerializable, to)) return true;  // one key after the other, since sessions do not count
-    if (implies(from, kWeakCausal, gaps) && implies(kReadCommitted, to)) return true;  // it only asks that causality has no cycle
-    return (implies(from, kSequential, gaps) && implies(kSerializable, to)) || (from == kLinearizable && gaps);
+    const bool orders_each_key = from == kBoundedStaleness || implies(from, kCache);
+    if (orders_each_key && implies(kAdyaSerializable, to)) return true;          // one key after the other, since sessions do not count
+    if (implies(from, kWeakCausal) && implies(kReadCommitted, to)) return true;  // it only asks that causality has no cycle
+    return (implies(from, kSequential) && implies(kSerializable, to)) || from == kLinearizable;
   }
   if (from.unit != Unit::transaction || to.unit != Unit::operation) return false;
   return (implies(from, kSerializable) && implies(kSequential, to)) || (from == kStrictSerializable && implies(kLinearizable, to));
@@ -134,8 +131,7 @@ std::optional<SeparatingHistory> first_separating(const Model& from, const Model
 }  // namespace
 
 ModelRelation relation_between(const Model& from, const Model& to) {
-  if (implies_where_both_judge(from, to, false)) return {.from = &from, .to = &to, .implies = Implies::always};
-  if (implies_where_both_judge(from, to, true)) return {&from, &to, Implies::unless_touching, first_separating(from, to, false)};
+  if (implies_where_both_judge(from, to)) return {.from = &from, .to = &to, .implies = Implies::always};
   std::optional<SeparatingHistory> example = first_separating(from, to, true);
   if (!example) example = first_separating(from, to, false);
   const Implies answer = example ? Implies::no : Implies::unknown;

@@ -12,9 +12,8 @@ namespace clio {
 /// Whether one model implies another, on the histories to which both apply.
 enum class Implies : std::uint8_t {
   always,
-  unless_touching,  ///< always, unless a process calls an operation at the instant when its previous operation returns
-  no,               ///< an example disproves the implication
-  unknown,          ///< Clio can neither derive the implication nor disprove it
+  no,       ///< an example disproves the implication
+  unknown,  ///< Clio can neither derive the implication nor disprove it
 };
 
 /// A history that one model allows and another does not.

@@ -17,7 +17,6 @@ namespace clio {
 namespace {
 
 constexpr std::size_t kComparisonWidth = 100;
-constexpr const char* kUnlessTouching = "unless a process calls an operation at the instant when its previous operation returns";
 constexpr const char* kPlainListsExcepted =
     "On lists without transactions, causal-convergent does not imply any model that is defined only over transactions.";
 
@@ -53,15 +52,12 @@ LatticeNeighbours lattice_neighbours(const Model& model) {
   return around;
 }
 
-bool is_implied(const ModelRelation& relation) {
-  return relation.implies == Implies::always || relation.implies == Implies::unless_touching;
-}
+bool is_implied(const ModelRelation& relation) { return relation.implies == Implies::always; }
 
 std::string direction_sentence(const ModelRelation& relation) {
   const std::string from(relation.from->id), to(relation.to->id);
   switch (relation.implies) {
     case Implies::always: return from + " implies " + to + ".";
-    case Implies::unless_touching: return from + " implies " + to + ", " + kUnlessTouching + ".";
     case Implies::no: return from + " does not imply " + to + ".";
     case Implies::unknown: break;
   }
@@ -105,7 +101,7 @@ std::string comparison_answer(const ModelRelation& forth, const ModelRelation& b
   }
   if (*forth.from == kEventual || *forth.to == kEventual) text += " The model 'eventual' applies only to histories with final reads.";
   if (*forth.from == kBoundedStaleness || *forth.to == kBoundedStaleness)
-    text += " bounded-staleness depends on its bound; with a bound of 0 it equals linearizable.";
+    text += " bounded-staleness depends on its bound; with a bound of 0 it equals linearizable on each key.";
   return text;
 }
 
@@ -129,7 +125,6 @@ std::string separation_text(const ModelRelation& relation, const Palette& palett
 std::string_view implies_word(Implies implies) {
   switch (implies) {
     case Implies::always: return "yes";
-    case Implies::unless_touching: return "with-gaps";
     case Implies::no: return "no";
     case Implies::unknown: break;
   }
@@ -146,10 +141,6 @@ std::string model_text(const Model& model, const Palette& palette) {
   if (!around.weaker.empty()) text += comparison_lines("It implies " + listed(around.weaker) + ".", "");
   if (!around.unordered.empty()) text += comparison_lines("It is neither stronger nor weaker than " + listed(around.unordered) + ".", "");
   if (model == kCausalConvergent) text += comparison_lines(kPlainListsExcepted, "");
-  if (model == kLinearizable || (implies(kSequential, model) && !implies(kCache, model))) {
-    text += comparison_lines(
-        std::string("linearizable implies sequential and the models that sequential implies, ") + kUnlessTouching + ".", "");
-  }
   const std::string other = around.stronger.empty() ? around.weaker.front() : around.stronger.back();
   return text + "\nTo see a history that separates it from another model:\n  clio models " + std::string(model.id) + " " + other + "\n";
 }
@@ -170,9 +161,7 @@ std::string comparison_text(const Model& first, const Model& second, const Palet
   const ModelRelation forth = relation_between(first, second), back = relation_between(second, first);
   std::string text = comparison_lines(comparison_answer(forth, back), "") + "\n" + meaning_text(first, palette);
   if (first == second) return text;
-  const bool back_first = forth.implies == Implies::unless_touching;  // the exception comes last
-  return text + meaning_text(second, palette) + separation_text(back_first ? back : forth, palette) +
-         separation_text(back_first ? forth : back, palette);
+  return text + meaning_text(second, palette) + separation_text(forth, palette) + separation_text(back, palette);
 }
 
 std::string comparison_json(const Model& first, const Model& second) {

@@ -86,10 +86,6 @@ bool would_explain(std::string_view code, const Judgement& judgement, const Mode
   const History& history = judgement.history();
   if (code == "reads-from-the-future" || code == "rows-start-together") return model.needs_times;
   if (code == "several-hosts") return model.needs_times && counterexample.anomaly == Anomaly::future_read;
-  if (code == "touching-operations") {
-    const Verdict* const linearizable = verdict_on(judgement, kLinearizable);
-    return linearizable != nullptr && linearizable->answer == Answer::satisfied;
-  }
   if (code == "slow-failures") {
     return counterexample.anomaly == Anomaly::aborted_read &&
            std::any_of(counterexample.shown.begin(), counterexample.shown.end(), [&](OpId op) { return failed_late(history, op); });

@@ -50,6 +50,8 @@ struct Row {
   [[nodiscard]] bool over_transactions(const History& h) const { return judges == transactions || (judges == either && (h.transactional() || h.object() != Object::register_)); }
 };
 [[nodiscard]] const Row* row_named(std::string_view id);
+/// Linearizable as it is defined, which a violation refutes. The row of that name has an order for each key, as a witness has.
+inline constexpr Row kLinearizableAcrossKeys{"linearizable", "a", "srt", Row::everyone, Row::operations};
 
 using Version = std::optional<std::int64_t>;
 /// Says that a write (kNone: the initial value) is the latest one up to a version, by its own version or by that of a reading.

@@ -153,12 +153,19 @@ class Reader {
     if (f_.has_version_conflict) return require(!satisfied, "two writes of a key have the same version but different values"), std::string();
     if (!satisfied && f_.replayed()) return require_unexplained(f_, only_, steps_);
     satisfied ? require_satisfied(f_, execution_, steps_) : require(proof_ && proof_->derived({}), "the clauses and the proof do not yield a contradiction");
-    return {};
+    return f_.row.id == "linearizable" && satisfied && f_.history.key_count() > 1 && some_touch() ? " for each key; the order across keys is not certified" : "";
   }
 
  private:
   enum : Index { kBefore, kSource, kEffective };
   using Atom = std::array<Index, 4>;
+  /// Whether real time leaves two successive operations of a process unordered. If not, the orders of the keys can always be merged.
+  bool some_touch() const {
+    std::map<std::pair<Index, Index>, Index> in_sessions;
+    for (Index u = 0; u < f_.units.size(); ++u) in_sessions[{f_.process(u), f_.units[u].rank}] = u;
+    const auto touch = [&](const auto& a, const auto& b) { return f_.session_ordered(a.second, b.second) && !f_.real_time_ordered(a.second, b.second); };
+    return std::adjacent_find(in_sessions.begin(), in_sessions.end(), touch) != in_sessions.end();
+  }
   void require_of_plain_lists(bool satisfied) {
     const ListFinding found = judge_plain_lists(f_.history, f_.row.sees.substr(0, f_.row.sees.find(' ')), [&](std::size_t count) { steps_.take(count); });
     if (satisfied) require(!found.is_violation(), "operation " + std::to_string(index(found.read)) + " returned a list that does not match the appends that it must see");
@@ -330,8 +337,8 @@ std::string checked(const History& recorded, std::string_view text, Steps& steps
     return words;
   };
   const std::string_view version = field("clio-certificate"), model = field("model"), verdict = field("verdict");
-  const Row* const row = row_named(model);
   const bool satisfied = verdict == "satisfied";
+  const Row* const row = model == "linearizable" && !satisfied ? &kLinearizableAcrossKeys : row_named(model);
   if (version != "1") unreadable(version);
   if (row == nullptr) unreadable(model);
   if (!satisfied && verdict != "violated") unreadable(verdict);

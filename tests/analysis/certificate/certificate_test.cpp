@@ -25,6 +25,27 @@ verify::Ruling verified(const History& history, const std::string& certificate) 
 
 class SampleCertificates : public testing::TestWithParam<std::string> {};
 
+TEST(Certificates, ProveAViolationOfLinearizableAcrossKeys) {
+  for (const char* text : {"P1: W(x)1\nP1:     R(y)-\nP2: W(y)1\nP2:     R(x)-",
+                           "# object: counter\nP1: A(x)1\nP1:     R(y)0\nP2: A(y)1\nP2:     R(x)0"}) {
+    const History history = test::history_of(text);
+    Budget budget{Limits{}};
+    const Result<std::string, std::string> proof = certificate::make(history, check(history, kLinearizable), budget);
+    ASSERT_TRUE(proof.has_value()) << proof.error();
+    EXPECT_EQ(verify::verify(history, *proof).message, "linearizable is violated");
+  }
+}
+
+TEST(Certificates, OfLinearizableSayIfTheyCoverOnlyEachKey) {
+  const auto message_for = [](const char* text) {
+    const History history = test::history_of(text);
+    Budget budget{Limits{}};
+    return verify::verify(history, certificate::make(history, check(history, kLinearizable), budget).value()).message;
+  };
+  EXPECT_EQ(message_for("P1: W(x)1 R(y)-"), "linearizable is satisfied");
+  EXPECT_EQ(message_for("P1: W(x)1\nP1:     R(y)-"), "linearizable is satisfied for each key; the order across keys is not certified");
+}
+
 TEST_P(SampleCertificates, AreMadeAndAcceptedForEveryModelThatIsJudged) {
   const auto loaded = load(GetParam());
   ASSERT_TRUE(loaded);

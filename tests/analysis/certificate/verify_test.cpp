@@ -212,7 +212,7 @@ TEST(Verifier, TrustsALimitedAmountOfCode) {
       EXPECT_TRUE(!is_own || line.size() <= 180) << file << ": " << line;
     }
   }
-  EXPECT_LE(own, 750u);
+  EXPECT_LE(own, 760u);
   EXPECT_LE(all, 4600u);
   EXPECT_GT(all, own);
 }

@@ -51,7 +51,7 @@ TEST(ModelComparison, ShowsAHistoryThatSeparatesEachPair) {
       ++samples;
     }
   }
-  EXPECT_GT(samples, 190U);
+  EXPECT_GT(samples, 180U);
   const std::set<std::string> without_rule_or_example{"prefix_from_causal",
                                                       "prefix_from_pram",
                                                       "regular_from_adya-read-committed",

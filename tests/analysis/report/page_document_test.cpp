@@ -159,13 +159,13 @@ TEST(PageDocument, HasTheLatticeWhoseStepsAndNothingElseFollow) {
   }
 }
 
-TEST(PageDocument, MarksTheStepThatIsNotValidWhereOperationsTouch) {
+TEST(PageDocument, LinearizableImpliesSequentialEvenIfOperationsTouch) {
   HistoryBuilder builder;
   builder.set_timed(true);
   for (int i = 0; i < 2; ++i) builder.add({.kind = Kind::write, .process = builder.process(0), .key = builder.key("x"), .value = builder.value(i), .call = i * 5, .response = i * 5 + 5});
   const Json page = document(std::move(builder).build().value());
   EXPECT_EQ(page["models"][0]["id"], "linearizable");
-  EXPECT_EQ(page["lattice"][0], Json({0, 1, 0}));
+  EXPECT_EQ(page["lattice"][0], Json({0, 1}));
   EXPECT_EQ(document(test::history_of("P1: W(x)1 W(x)2\n"))["lattice"][0], Json({0, 1}));
 }
 

@@ -78,10 +78,9 @@ TEST(Implications, AreReflexiveAndTransitive) {
   EXPECT_FALSE(implies(kPram, kWritesFollowReads));
 }
 
-TEST(Implications, OfLinearizableAreUsedOnlyWhereProcessesLeaveGaps) {
-  EXPECT_TRUE(implies(kLinearizable, kSequential, true));
-  EXPECT_FALSE(implies(kLinearizable, kSequential, false));
-  EXPECT_FALSE(implies(kLinearizable, kPram, false));
+TEST(Implications, OfLinearizableNeedNoGaps) {
+  EXPECT_TRUE(implies(kLinearizable, kSequential, false));
+  EXPECT_TRUE(implies(kLinearizable, kPram, false));
   EXPECT_TRUE(implies(kSequential, kPram, false));
 }
 

@@ -10,6 +10,7 @@
 #include <set>
 
 #include "adapters/text/utf8.hpp"
+#include "checker/across_keys.hpp"
 #include "checker/engines/merged_order.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/user_object.hpp"
@@ -73,7 +74,7 @@ bool has_story(const std::optional<Trace>& trace, const History& history) { retu
 class Page {
  public:
   Page(const Judgement& judgement, const PageExtras& extras) : judgement_(judgement), history_(judgement.history()), extras_(extras), models_(shown_models(judgement)),
-        telling_(telling_violations(judgement, extras.promise)), gaps_(history_.timed() && BaseRelations(history_).gaps()) {}
+        telling_(telling_violations(judgement, extras.promise)) {}
 
   std::string document() {
     OrderedJson json{{"schema", kPageSchema},
@@ -156,7 +157,7 @@ class Page {
   }
 
   [[nodiscard]] bool holds_here(const Model& stronger, const Model& weaker) const {
-    return history_.header().version_order ? implies_on(history_, stronger, weaker, gaps_) : implies(stronger, weaker, gaps_);
+    return history_.header().version_order ? implies_on(history_, stronger, weaker, true) : implies(stronger, weaker);
   }
 
   /// The steps of the lattice between the shown models, without those that follow from others: [stronger, weaker], and a 0 where the step is not valid for this history.
@@ -271,7 +272,8 @@ class Page {
       for (const OpId op : merge ? merged_order(history_, verdict.witness) : verdict.witness) json["order"].push_back(index(op));
       if (!verdict.snapshots.empty()) json["snapshots"] = verdict.snapshots;
       std::vector<const Model*> proves;
-      std::copy_if(models_.begin(), models_.end(), std::back_inserter(proves), [&](const Model* model) { return holds_here(*verdict.model, *model); });
+      const Model& proved = merge && keys_may_conflict(BaseRelations(history_)) ? kCache : *verdict.model;  // the merged order may break session order
+      std::copy_if(models_.begin(), models_.end(), std::back_inserter(proves), [&](const Model* model) { return model == verdict.model || holds_here(proved, *model); });
       json["proves"] = places(proves);
       list.push_back(std::move(json));
       break;
@@ -331,7 +333,6 @@ class Page {
   const PageExtras& extras_;
   std::vector<const Model*> models_;
   std::vector<TellingViolation> telling_;
-  bool gaps_;
 };
 
 char letter_of(Answer answer) {

@@ -1,0 +1,117 @@
+// Linearizability across keys, on histories whose operations touch.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checker/check.hpp"
+#include "tests/oracle/bounds.hpp"
+#include "tests/oracle/dice.hpp"
+#include "tests/oracle/plan.hpp"
+#include "tests/oracle/reference_evaluator.hpp"
+
+namespace clio::oracle {
+namespace {
+
+/// Adds so many operations of another process and key that the history gets no search across keys.
+Plan too_long_to_search(Plan plan) {
+  constexpr int kUnused = 7;
+  for (Time time = 100; time < 4'200; time += 2)
+    plan.steps.push_back({.process = kUnused, .key = kUnused, .call = time, .response = time + 1});
+  return plan;
+}
+
+/// Each key is linearizable on its own, in an order that ignores the other key. Most operations touch at time 5.
+Plan keys_in_separate_orders(Dice& dice) {
+  Plan plan{.timed = true, .uncertainty = dice.chance(20) ? 1 : 0, .steps = {}};
+  const int processes = static_cast<int>(dice.between(2, 3));
+  for (int process = 0; process < processes; ++process) {
+    const int first_key = static_cast<int>(dice.below(2));
+    if (dice.chance(30)) plan.steps.push_back({.process = process, .key = first_key, .call = 0, .response = dice.between(1, 2)});
+    plan.steps.push_back({.process = process, .key = first_key, .call = dice.between(2, 5), .response = 5});
+    plan.steps.push_back({.process = process, .key = 1 - first_key, .call = 5, .response = dice.between(5, 8)});
+  }
+  std::vector<Step*> order;
+  for (Step& step : plan.steps) order.push_back(&step);
+  for (std::size_t i = 1; i < order.size(); ++i) std::swap(order[i], order[dice.below(i + 1)]);
+  std::stable_partition(order.begin(), order.end(), [](const Step* step) { return step->call == 0; });
+  std::array<int, 2> held{};
+  const bool repeats_values = dice.chance(50);
+  int fresh = 0;
+  for (Step* step : order) {
+    int& value = held.at(static_cast<std::size_t>(step->key));
+    step->kind = std::array{Kind::read, Kind::read, Kind::write, Kind::write, Kind::cas}.at(dice.below(5));
+    if (step->kind == Kind::cas) step->expected = value;
+    if (step->kind != Kind::read) value = repeats_values ? static_cast<int>(dice.between(1, 2)) : ++fresh;
+    if (step->kind != Kind::read && dice.chance(10)) step->status = Status::unknown;
+    step->value = value;
+  }
+  return plan;
+}
+
+void expect_true_evidence(const Verdict& verdict) {
+  ASSERT_TRUE(verdict.counterexample.has_value());
+  EXPECT_TRUE(verdict.counterexample->validated) << verdict.counterexample->degraded;
+  EXPECT_FALSE(verdict.counterexample->disputed) << verdict.counterexample->degraded;
+  EXPECT_NE(verdict.counterexample->explanation, "");
+}
+
+TEST(AcrossKeys, SmallHistoriesAgreeWithTheReferenceAndLongOnesShowMostCycles) {
+  Dice dice(seed_of_share(0xAC05));
+  int violations = 0, found_without_search = 0;
+  for (std::uint64_t left = random_count(1'500, 50'000); left > 0 && !HasFailure(); --left) {
+    const Plan plan = keys_in_separate_orders(dice);
+    SCOPED_TRACE(show(plan));
+    const History history = history_of(plan);
+    const bool holds = Reference(history).satisfies(kLinearizable);
+    const Verdict searched = check(history, kLinearizable), forced = check(history_of(too_long_to_search(plan)), kLinearizable);
+    EXPECT_EQ(searched.answer, holds ? Answer::satisfied : Answer::violated);
+    EXPECT_TRUE(!holds || forced.answer == Answer::satisfied);
+    if (holds) continue;
+    ++violations;
+    expect_true_evidence(searched);
+    if (forced.answer != Answer::violated) continue;
+    expect_true_evidence(forced);
+    found_without_search += forced.engine == "cycle across keys" ? 1 : 0;
+  }
+  RecordProperty("found", std::to_string(found_without_search) + " of " + std::to_string(violations));
+  EXPECT_GT(violations, 50);
+  EXPECT_GT(found_without_search, violations * 2 / 3)
+      << "the others have reads with several sources, or need an order that only follows from another key";
+}
+
+/// Two processes each update a key, and then miss the other's update.
+Plan missed_updates(Object object, Kind update) {
+  return {.object = object,
+          .timed = true,
+          .steps = {{.kind = update, .process = 0, .key = 0, .value = 1, .call = 0, .response = 1},
+                    {.process = 0, .key = 1, .call = 1, .response = 2},
+                    {.kind = update, .process = 1, .key = 1, .value = 1, .call = 0, .response = 1},
+                    {.process = 1, .key = 0, .call = 1, .response = 2}}};
+}
+
+TEST(AcrossKeys, ASmallCycleIsFoundOnEveryObject) {
+  for (const auto& [object, update] : {std::pair(Object::counter, Kind::add), std::pair(Object::set, Kind::add),
+                                       std::pair(Object::list, Kind::append), std::pair(Object::text, Kind::append)}) {
+    SCOPED_TRACE(name_of(object));
+    expect_true_evidence(check(history_of(missed_updates(object, update)), kLinearizable));
+  }
+}
+
+TEST(AcrossKeys, AViolationOfSequentialIsReportedForLinearizableToo) {
+  const History history = history_of(too_long_to_search(missed_updates(Object::counter, Kind::add)));
+  std::vector<Answer> reported;
+  CheckOptions options;
+  options.decided = [&](const Verdict& verdict) { reported.push_back(verdict.answer); };
+  const std::vector<Verdict> verdicts = check(history, std::array{&kLinearizable, &kSequential}, options);
+  EXPECT_EQ(reported, (std::vector{Answer::violated, Answer::violated}));
+  EXPECT_EQ(verdicts.front().implied_by, &kSequential);
+  expect_true_evidence(verdicts.front());
+}
+
+}  // namespace
+}  // namespace clio::oracle
