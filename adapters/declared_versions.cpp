@@ -1,5 +1,6 @@
-// Some versions are doubtful: they cannot be read, appear only in a request, or seem to restart. Using a version can only add violations.
-// So a violation without the doubtful versions stands, and so does a pass with all of them. Otherwise the file is rejected.
+// Some versions are doubtful: they cannot be read, appear only in a request or an ignored column, or seem to restart. Using a version can
+// only add violations. So a violation without the doubtful versions stands, and so does a pass with all of them. Otherwise the file is
+// rejected.
 //
 // Tested by tests/checker/evidence/version_order_test.cpp and real_versions_test.cpp.
 #include "adapters/declared_versions.hpp"
@@ -45,23 +46,25 @@ History without_versions_of_deleted_keys(const History& history) {
   return with_versions_of_keys(history, is_never_deleted);
 }
 
+/// Empty if no check was asked for: a converted file may later be checked against any model.
+std::set<Answer> trial_answers(const History& history, const ReadOptions& options) {
+  std::set<Answer> answers;
+  if (!options.asked) return answers;
+  for (const Verdict& verdict : trial_verdicts(history, options.asked->models, *options.asked)) answers.insert(verdict.answer);
+  return answers;
+}
+
 /// True if the result of the check is the same whatever the doubtful versions mean.
 bool is_result_certain(const History& with_doubtful, const History& without_doubtful, const ReadOptions& options) {
-  if (!options.asked) return false;  // a converted file may later be checked against any model
-  const auto answers_of = [&](const History& history) {
-    std::set<Answer> answers;
-    for (const Verdict& verdict : trial_verdicts(history, options.asked->models, *options.asked)) answers.insert(verdict.answer);
-    return answers;
-  };
   const bool could_read_versions = !with_doubtful.columns().version.empty();
-  if (could_read_versions && answers_of(with_doubtful) == std::set{Answer::satisfied}) return true;
-  return answers_of(without_doubtful).contains(Answer::violated);
+  if (could_read_versions && trial_answers(with_doubtful, options) == std::set{Answer::satisfied}) return true;
+  return trial_answers(without_doubtful, options).contains(Answer::violated);
 }
 
 std::string about_restart(const History& history, OpId op) {
   return "the key's version went back to " + std::to_string(*history.version(op)) +
          ", possibly after a delete. Either the store restarts versions after a delete, or it reused a version by mistake. "
-         "Record a version that never restarts: mod_revision or header.revision for etcd, mzxid for ZooKeeper";
+         "Record a version that never restarts: for etcd, header.revision for updates and mod_revision for reads; for ZooKeeper, mzxid";
 }
 
 }  // namespace
@@ -82,6 +85,9 @@ HistoryOrErrors with_declared_versions(History history, const ReadOptions& optio
   if (history.object() != Object::register_)
     return reject(0, "it supports only registers, and the object is " + std::string(object_name(history.header())));
   history = with_version_order(std::move(history));
+  const Warning* const unmapped = find_note(history.header(), "unmapped-versions");
+  if (unmapped != nullptr && !trial_answers(history, options).contains(Answer::violated))
+    return reject(0, "some operations have no version, and " + unmapped->text);
   if (lost) {
     History by_values = without_versions(history);
     if (is_result_certain(history, by_values, options)) return with_version_order(std::move(by_values), false);

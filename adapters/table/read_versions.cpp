@@ -73,8 +73,11 @@ void TableReader::suggest_version_column(const std::vector<std::size_t>& ignored
     add(column);
   }
   if (hinted.empty()) return;
-  add_note(builder_.header(),
-           {"unmapped-versions", "if there are versions in " + columns_.list(hinted) + ": " + command(options_, mapping)});
+  Mapping without;
+  for (const std::size_t column : hinted) without.emplace_back("ignore", columns_[column].name);
+  const std::string choices = choice("If it has versions: " + command(options_, mapping)) + choice("If not: " + command(options_, without));
+  add_note(builder_.header(), {"unmapped-versions", "Clio ignored " + columns_.list(hinted) + "." + choices,
+                               "if there are versions in " + columns_.list(hinted) + ", add " + columns_option(options_, mapping)});
 }
 
 }  // namespace clio::table

@@ -1,13 +1,15 @@
-// The engines assume that each update creates a version. ambiguous_reads() removes the consequences of that for linearizability.
+// The engines assume that each update creates a version. ambiguous_reads() removes most consequences of that for linearizability.
 // Other models allow stale reads, so any read of a no-op's value may have followed the no-op and still have the older version.
 //
 // A violation stands if it remains under either of two relaxations, each of which allows all that no-ops allow: the possible no-ops need
 // not take effect, or the reads of their values have no versions.
 //
-// Those models would also let a late read, whose version is ignored, return an older write of the same value. So unless the history is
+// A violation on a key whose versions may have restarted stands if it remains without the versions of such keys.
+//
+// The other models would also let a late read, whose version is ignored, return an older write of the same value. So unless the history is
 // linearizable, their pass must hold with the versions of the late reads.
 //
-// Tested by tests/checker/evidence/real_versions_test.cpp.
+// Tested by tests/checker/evidence/real_versions_test.cpp and tests/oracle/no_op_updates_test.cpp.
 #include "checker/versions/no_op_updates.hpp"
 
 #include <algorithm>
@@ -20,6 +22,7 @@
 #include "checker/history/bare_part.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/versions.hpp"
+#include "checker/versions/restarts.hpp"
 
 namespace clio::versions {
 namespace {
@@ -70,14 +73,63 @@ Verdict with_more_operations(Verdict violation, const std::vector<OpId>& more) {
   return violation;
 }
 
-/// Returns a view of the history that ignores the version of each read that may have seen the value of a no-op.
+/// True if some operation of the same transaction fits.
+template <class Fits>
+bool any_in_transaction(const History& history, OpId op, const Fits& fits) {
+  const std::size_t first = index(history.first_of(history.transaction(op)));
+  for (std::size_t i = first; i < first + history.length_of(history.transaction(op)); ++i) {
+    if (fits(id_at<OpId>(i))) return true;
+  }
+  return false;
+}
+
+/// A no-op may report the store's current version. True if an update of another key may have created that version: one in the same
+/// transaction, or one without a version that may lie between the key's previous version and `update`. Cost: O(n).
+bool may_borrow_version(const History& history, OpId update) {
+  const auto updates_other_key = [&](OpId op) { return is_update(history, op) && history.key(op) != history.key(update); };
+  if (any_in_transaction(history, update, updates_other_key)) return true;
+  const std::vector<OpId> all = all_operations(history);
+  const auto earlier_version = [&](OpId op) {
+    return history.key(op) == history.key(update) && of_update(history, op) < history.version(update) ? of_update(history, op)
+                                                                                                      : std::nullopt;
+  };
+  const OpId previous = *std::max_element(all.begin(), all.end(), [&](OpId a, OpId b) { return earlier_version(a) < earlier_version(b); });
+  return std::any_of(all.begin(), all.end(), [&](OpId op) {
+    if (history.status(op) == Status::fail || !updates_other_key(op) || of_update(history, op)) return false;
+    return !surely_precedes(history, update, op) && !(earlier_version(previous) && surely_precedes(history, op, previous));
+  });
+}
+
+/// True if the read's version may be the one that its own transaction created later, with an update that has no version.
+bool may_have_own_version(const History& history, OpId read) {
+  const auto is_unversioned_update = [&](OpId op) {
+    return op > read && history.key(op) == history.key(read) && is_update(history, op) && !of_update(history, op);
+  };
+  return of_read(history, read) && any_in_transaction(history, read, is_unversioned_update);
+}
+
+History without_versions_of(const History& history, const std::vector<bool>& keys) {
+  std::vector<std::int64_t> versions(history.columns().version.all().begin(), history.columns().version.all().end());
+  for (std::size_t i = 0; i < versions.size(); ++i) {
+    if (keys[index(history.key(id_at<OpId>(i)))]) versions[i] = HistoryColumns::kNoVersion;
+  }
+  return changed_view(history, {.version = std::move(versions)}, history.header().clock_uncertainty);
+}
+
+std::string such_as(const History& history, OpId op) {
+  return history.line(op) == 0 ? "" : " (such as line " + std::to_string(history.line(op)) + ")";
+}
+
+/// Returns a view of the history that ignores the version of each read that may have seen the value of a no-op, or may have the version of
+/// its own transaction.
 History with_ambiguous_reads(const History& history, const std::vector<OpId>& no_ops) {
   std::set<KeyValue> values;
   for (const OpId update : no_ops) values.insert(written_by(history, update));
   std::vector<std::uint8_t> flags(history.columns().flags.all().begin(), history.columns().flags.all().end());
   for (const OpId op : all_operations(history)) {
     if (!of_read(history, op)) continue;
-    if (const auto [first, end] = seen_by(history, op, values); first != end) flags[index(op)] |= HistoryColumns::kAmbiguousVersion;
+    const auto [first, end] = seen_by(history, op, values);
+    if (first != end || may_have_own_version(history, op)) flags[index(op)] |= HistoryColumns::kAmbiguousVersion;
   }
   HistoryColumns changed;
   changed.flags = std::move(flags);
@@ -101,6 +153,8 @@ CheckOptions NoOpCheck::options_of_recheck() const {
   return {.limits = options_.limits, .explain = options_.explain, .keep_witnesses = false, .future_reads = options_.future_reads};
 }
 
+bool NoOpCheck::is_only_one_with_version(OpId update) const { return of_update(history_, update) && !shares_version_[index(update)]; }
+
 std::vector<OpId> NoOpCheck::possible_no_ops(const std::vector<OpId>& operations) const {
   std::map<KeyValue, int> writes;
   std::vector<OpId> found;
@@ -108,9 +162,8 @@ std::vector<OpId> NoOpCheck::possible_no_ops(const std::vector<OpId>& operations
     if (!is_update(history_, op) || history_.status(op) == Status::fail) continue;
     ++writes[written_by(history_, op)];
     const bool changes_value = history_.kind(op) == Kind::cas && history_.expected(op) != history_.value(op);
-    const bool has_own_version = of_update(history_, op) && !shares_version_[index(op)];
     const bool is_optional = history_.status(op) == Status::unknown && !history_.transactional();
-    if (!is_optional && !changes_value && !has_own_version) found.push_back(op);
+    if (!is_optional && !changes_value && (!is_only_one_with_version(op) || repeats_value_[index(op)])) found.push_back(op);
   }
   const auto has_new_value = [&](OpId op) {
     return writes[written_by(history_, op)] == 1 && history_.value(op) != history_.initial(history_.key(op)) && !repeats_value_[index(op)];
@@ -125,32 +178,68 @@ std::vector<OpId> NoOpCheck::possible_no_ops(const std::vector<OpId>& operations
     unread.erase(first, end);
   }
   std::erase_if(found, [&](OpId op) { return unread.contains(written_by(history_, op)); });
+  constexpr std::size_t kExaminedMax = 64;  // beyond that, all count as no-ops
+  const auto created_its_version = [&](OpId op) { return is_only_one_with_version(op) && !may_borrow_version(history_, op); };
+  if (found.size() <= kExaminedMax) std::erase_if(found, created_its_version);
   return found;
 }
 
-Verdict NoOpCheck::recheck(const Verdict& violation, const std::vector<OpId>& no_ops) const {
-  const Model& model = *violation.model;
-  const CheckOptions options = options_of_recheck();
-  if (!history_.transactional()) {  // a single write of a transaction cannot time out
-    const std::vector<OpId> operations = operations_on_keys_of(history_, violation.counterexample->operations);
-    std::set<KeyValue> values;
+/// Returns the violation if it remains on its keys when the possible no-ops time out. Each new counterexample may bring further no-ops.
+std::optional<Verdict> NoOpCheck::with_optional_no_ops(const Verdict& violation, std::vector<OpId> no_ops) const {
+  const std::vector<OpId> operations = operations_on_keys_of(history_, violation.counterexample->operations);
+  std::set<KeyValue> values;
+  while (true) {
     for (const OpId update : no_ops) values.insert(written_by(history_, update));
+    const auto has_other_value = [&](OpId update) { return !values.contains(written_by(history_, update)); };
     std::vector<OpId> optional = possible_no_ops(operations);
-    std::erase_if(optional, [&](OpId update) { return !values.contains(written_by(history_, update)); });
+    std::erase_if(optional, has_other_value);
     const SubHistory part = with_optional_updates(history_, operations, optional);
-    if (const Verdict relaxed = check(part.history, model, options); relaxed.counterexample)
-      return with_more_operations(violation, in_whole(part, relaxed.counterexample->operations));
+    const Verdict relaxed = check(part.history, *violation.model, options_of_recheck());
+    if (!relaxed.counterexample) return std::nullopt;
+    const std::vector<OpId> remaining = in_whole(part, relaxed.counterexample->operations);
+    no_ops = possible_no_ops(remaining);
+    if (std::none_of(no_ops.begin(), no_ops.end(), has_other_value)) return with_more_operations(violation, remaining);
   }
-  Verdict other = check(with_ambiguous_reads(history_, possible_no_ops(all_operations(history_))), model, options);
+}
+
+Verdict NoOpCheck::recheck(const Verdict& violation, const History& relaxed, const std::string& doubt) const {
+  Verdict other = check(relaxed, *violation.model, options_of_recheck());
   other.spent += violation.spent;
   if (other.answer == Answer::violated) return other;
-  const std::uint32_t line = history_.line(no_ops.back());
   return {.model = violation.model,
-          .reason = "the verdict depends on whether an update that repeats its key's value" +
-                    (line == 0 ? "" : " (such as line " + std::to_string(line) + ")") +
-                    " created a new version. Record the version of each update, or check the values alone, without the version order",
+          .reason = "the verdict depends on " + doubt + ", or check the values alone, without the version order",
           .spent = other.spent,
           .engine = kDependsOnNoOps};
+}
+
+std::optional<Verdict> NoOpCheck::reconsidered(const Verdict& violation) const {
+  const std::vector<OpId>& operations = violation.counterexample->operations;
+  if (const OpId op = first_after_restart(history_, may_restart_, operations); op != kNoOp) {
+    return recheck(violation, without_versions_of(history_, may_restart_),
+                   "whether a key's version restarts after a delete" + such_as(history_, op) +
+                       ". Record a version that never restarts, such as etcd's mod_revision");
+  }
+  const auto without_read_versions = [&](const std::string& doubt) {
+    return recheck(violation, with_ambiguous_reads(history_, possible_no_ops(all_operations(history_))),
+                   doubt + ". Record the version of each update");
+  };
+  const auto read = std::find_if(operations.begin(), operations.end(), [&](OpId op) { return may_have_own_version(history_, op); });
+  if (read != operations.end())
+    return without_read_versions("whether a read" + such_as(history_, *read) + " reports the version that its own transaction created");
+
+  const std::vector<OpId> no_ops = possible_no_ops(operations);
+  if (no_ops.empty()) return std::nullopt;
+  if (!history_.transactional()) {  // a single write of a transaction cannot time out
+    // ambiguous_reads() misses only borrowed versions, and a compare-and-set that overlaps a no-op.
+    const auto is_borrower = [&](OpId op) { return is_only_one_with_version(op); };
+    const auto is_cas = [&](OpId op) { return history_.kind(op) == Kind::cas; };
+    const bool was_missed =
+        std::any_of(no_ops.begin(), no_ops.end(), is_borrower) || std::any_of(operations.begin(), operations.end(), is_cas);
+    if (*violation.model == kLinearizable && !was_missed) return std::nullopt;
+    if (std::optional<Verdict> remaining = with_optional_no_ops(violation, no_ops)) return remaining;
+  }
+  return without_read_versions("whether an update that repeats its key's value" + such_as(history_, no_ops.back()) +
+                               " created a new version");
 }
 
 const Verdict* NoOpCheck::known_for(const Model& model) const {
@@ -162,11 +251,13 @@ void NoOpCheck::settle_violation(Verdict& violation) {
   if (shares_version_.empty()) {
     shares_version_ = updates_with_shared_versions(history_);
     repeats_value_ = updates_that_repeat_a_value(history_);
+    may_restart_ = keys_that_may_restart(history_);
   }
-  const std::vector<OpId> no_ops = possible_no_ops(violation.counterexample->operations);
-  if (no_ops.empty()) return;
-  const Verdict* const known = known_for(*violation.model);
-  violation = known != nullptr ? *known : rechecked_.emplace_back(recheck(violation, no_ops));
+  if (const Verdict* const known = known_for(*violation.model)) {
+    violation = *known;
+  } else if (std::optional<Verdict> other = reconsidered(violation)) {
+    violation = rechecked_.emplace_back(*std::move(other));
+  }
 }
 
 void NoOpCheck::settle_pass(Verdict& pass) {
@@ -184,7 +275,7 @@ void NoOpCheck::settle_pass(Verdict& pass) {
 void NoOpCheck::settle(Verdict& verdict) {
   if (!history_.header().version_order) return;
   const bool is_strongest = *verdict.model == kLinearizable || *verdict.model == kStrictSerializable;
-  if (verdict.counterexample && (history_.transactional() || !is_strongest)) return settle_violation(verdict);
+  if (verdict.counterexample) return settle_violation(verdict);
   if (verdict.answer == Answer::satisfied && !is_strongest) settle_pass(verdict);
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "checker/check.hpp"
@@ -14,7 +15,7 @@ inline constexpr const char* kDependsOnNoOps = "updates without a version";
 [[nodiscard]] History with_versions_of_late_reads(const History& history);
 
 /// Detects verdicts that depend on whether an update was a *no-op*: one that changed nothing, and created no version
-/// (docs/semantics.md, "Updates that change nothing"). Lifetime: borrows its arguments.
+/// (docs/semantics.md, "Updates that change nothing"), or on versions that may have restarted. Lifetime: borrows its arguments.
 class NoOpCheck {
  public:
   NoOpCheck(const History& history, const CheckOptions& options) : history_(history), options_(options) {}
@@ -28,14 +29,21 @@ class NoOpCheck {
   void settle_pass(Verdict& pass);
   [[nodiscard]] const Verdict* known_for(const Model& model) const;
   [[nodiscard]] CheckOptions options_of_recheck() const;
+  [[nodiscard]] bool is_only_one_with_version(OpId update) const;
   /// Returns those of the operations that may be no-ops, and whose value a versioned read among the operations may have seen.
   [[nodiscard]] std::vector<OpId> possible_no_ops(const std::vector<OpId>& operations) const;
-  [[nodiscard]] Verdict recheck(const Verdict& violation, const std::vector<OpId>& no_ops) const;
+  [[nodiscard]] std::optional<Verdict> with_optional_no_ops(const Verdict& violation, std::vector<OpId> no_ops) const;
+  /// Returns the verdict on `relaxed` if it is a violation, and otherwise unknown.
+  [[nodiscard]] Verdict recheck(const Verdict& violation, const History& relaxed, const std::string& doubt) const;
+  /// Returns nothing if the violation stands as it is.
+  [[nodiscard]] std::optional<Verdict> reconsidered(const Verdict& violation) const;
 
   const History& history_;
   const CheckOptions& options_;
-  std::vector<bool> shares_version_;  // updates_with_shared_versions(), once it is needed
-  std::vector<bool> repeats_value_;   // updates_that_repeat_a_value(), likewise
+  // These are computed for the first violation.
+  std::vector<bool> shares_version_;  // updates_with_shared_versions()
+  std::vector<bool> repeats_value_;   // updates_that_repeat_a_value()
+  std::vector<bool> may_restart_;     // keys_that_may_restart()
   std::optional<bool> needs_late_versions_;
   std::vector<Verdict> rechecked_;
 };

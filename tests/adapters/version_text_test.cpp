@@ -232,15 +232,19 @@ TEST(VersionText, TwoVersionsInOneRowNeedAMappingForEachOperation) {
 
 TEST(VersionText, ASuggestedColumnIsAddedToTheMappedOne) {
   const std::string text = "client,op,key,value,commit_ts,CreateIndex,read_ts\nw,put,k,a,20,1,\nw,get,k,a,,2,21\n";
-  const History history = read_text(*format_named("csv"), text, {.columns = {{"version", "commit_ts"}}, .version_order = true}).value();
-  ASSERT_NE(find_note(history.header(), "unmapped-versions"), nullptr);
-  EXPECT_NE(find_note(history.header(), "unmapped-versions")->text.find("version=commit_ts,version=read_ts "), std::string::npos);
+  const HistoryOrErrors history = read_text(*format_named("csv"), text, {.columns = {{"version", "commit_ts"}}, .version_order = true});
+  ASSERT_FALSE(history.has_value());
+  EXPECT_NE(history.error().front().message.find("version=commit_ts,version=read_ts "), std::string::npos);
 }
 
-TEST(VersionText, AColumnThatMayContainVersionsIsSuggested) {
-  const History history = read_versions_in("client,op,key,value,mod_revision\nw,put,k,a,21\nw,put,k,b,22\n").value();
-  ASSERT_NE(find_note(history.header(), "unmapped-versions"), nullptr);
-  EXPECT_NE(find_note(history.header(), "unmapped-versions")->text.find("version=mod_revision"), std::string::npos);
+TEST(VersionText, AColumnThatMayContainVersionsMustBeMappedOrIgnored) {
+  const std::string text = "client,op,key,value,mod_revision\nw,put,k,a,21\nw,put,k,b,22\n";
+  const HistoryOrErrors history = read_versions_in(text);
+  ASSERT_FALSE(history.has_value());
+  for (const std::string name : {"version", "ignore"}) {
+    EXPECT_NE(history.error().front().message.find(name + "=mod_revision"), std::string::npos) << history.error().front().message;
+    EXPECT_TRUE(read_text(*format_named("csv"), text, {.columns = {{name, "mod_revision"}}, .version_order = true}).has_value());
+  }
 }
 
 }  // namespace

@@ -145,6 +145,20 @@ TEST(RealVersions, ARestartIsRecognisedWithoutTimes) {
     EXPECT_FALSE(read_text(*format_named("csv"), header + rows, {.version_order = true}).has_value()) << rows;
 }
 
+TEST(RealVersions, AViolationThatAHiddenRestartOrVersionMayExplainIsUnknown) {
+  const auto answer_to = [](const std::string& rows, const Model& model) {
+    const std::string text = "process,txn,op,key,value,version,status\n" + rows;
+    return check(with_version_order(read_text(*format_named("csv"), text).value()), model).answer;
+  };
+  const std::string restart = "0,a,write,x,1,1,ok\n1,b,write,x,1,2,ok\n1,c,write,x,1,1,ok\n";
+  EXPECT_EQ(answer_to(restart, kSerializable), Answer::violated);
+  EXPECT_EQ(answer_to(restart + "2,d,delete,x,,,ok\n", kSerializable), Answer::unknown);
+  const std::string skipped = "0,a,write,x,1,1,ok\n0,b,write,x,1,2,ok\n0,c,read,x,1,1,ok\n";
+  EXPECT_EQ(answer_to(skipped, kSerializable), Answer::violated);
+  EXPECT_EQ(answer_to(skipped + "1,d,write,y,1,,unknown\n", kSerializable), Answer::unknown) << "that write may have created version 2";
+  EXPECT_EQ(answer_to("0,a,read,x,,1,ok\n0,a,write,x,2,,ok\n1,b,read,x,2,1,ok\n", kSerializable), Answer::unknown);
+}
+
 TEST(RealVersions, ADoubtfulVersionStopsOnlyACheckThatDependsOnIt) {
   const auto answer_to = [](const std::string& text) -> std::optional<Answer> {
     const ReadOptions::Asked asked{.models = {&kLinearizable}, .limits = {}, .part = {}, .forbids_future_reads = false, .explains = false};
