@@ -311,7 +311,14 @@ std::vector<bool> updates_with_shared_versions(const History& history) {
 
   const std::vector<bool> repeats = updates_that_repeat_a_value(history);
   std::vector<Ranked> changes;
-  const auto changes_value = [&](const Ranked& write) { return !repeats[index(write.op)]; };
+  std::vector<bool> is_sole(history.size());  // its transaction's last update of the key, and the only one there with its version
+  for (const OnKey& key : operations_by_key(history)) {
+    std::vector<Ranked> chain;
+    for (const OpId update : key.updates) chain.push_back({of_update(history, update).value_or(kNone), update});
+    sort_by_rank(chain);
+    for (const Ranked& update : chain) is_sole[index(update.op)] = with_rank(chain, update.rank).size() == 1;
+  }
+  const auto changes_value = [&](const Ranked& write) { return is_sole[index(write.op)] && !repeats[index(write.op)]; };
   std::copy_if(writes.begin(), writes.end(), std::back_inserter(changes), changes_value);
   const auto show_two_counters = [&](const Ranked& a, const Ranked& b) {
     return a.rank == b.rank && history.key(a.op) != history.key(b.op) && history.transaction(a.op) != history.transaction(b.op);

@@ -230,12 +230,6 @@ std::optional<Verdict> NoOpCheck::reconsidered(const Verdict& violation) const {
   const std::vector<OpId> no_ops = possible_no_ops(operations);
   if (no_ops.empty()) return std::nullopt;
   if (!history_.transactional()) {  // a single write of a transaction cannot time out
-    // ambiguous_reads() misses only borrowed versions, and a compare-and-set that overlaps a no-op.
-    const auto is_borrower = [&](OpId op) { return is_only_one_with_version(op); };
-    const auto is_cas = [&](OpId op) { return history_.kind(op) == Kind::cas; };
-    const bool was_missed =
-        std::any_of(no_ops.begin(), no_ops.end(), is_borrower) || std::any_of(operations.begin(), operations.end(), is_cas);
-    if (*violation.model == kLinearizable && !was_missed) return std::nullopt;
     if (std::optional<Verdict> remaining = with_optional_no_ops(violation, no_ops)) return remaining;
   }
   return without_read_versions("whether an update that repeats its key's value" + such_as(history_, no_ops.back()) +

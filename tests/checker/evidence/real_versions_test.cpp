@@ -230,6 +230,15 @@ TEST(RealVersions, AWriteThatRepeatsAValueMayReportTheVersionOfAnotherKey) {
   EXPECT_EQ(answer_with("1,2,3,write,y,a,1\n1,4,5,write,y,b,2\n"), Answer::violated) << "each key has its own counter";
 }
 
+TEST(RealVersions, AWriteThatMayHaveChangedNothingShowsNoCounterForEachKey) {
+  for (const char* second_z : {"0,b,write,z,1,2\n", "2,c,write,z,1,2\n"}) {
+    const std::string text = std::string("process,txn,op,key,value,version\n1,a,write,y,1,1\n0,b,write,x,1,2\n0,b,write,z,1,2\n") +
+                             second_z + "1,d,write,y,1,2\n1,d,write,y,1,2\n1,e,read,y,1,1\n";
+    const History history = read_text(*format_named("csv"), text, {.version_order = true}).value();
+    EXPECT_NE(check(history, kSerializable).answer, Answer::violated) << second_z;
+  }
+}
+
 TEST(RealVersions, AnUpdateThatChangesSomethingDoes) {
   EXPECT_EQ(answer_to_rows("write,a,5 read,,7 delete,,7"), Answer::violated);
   EXPECT_EQ(answer_to_rows("write,a, read,a,5 write,b, write,a, read,a,5"), Answer::violated);
