@@ -311,12 +311,16 @@ std::vector<bool> updates_with_shared_versions(const History& history) {
 
   const std::vector<bool> repeats = updates_that_repeat_a_value(history);
   std::vector<Ranked> changes;
-  std::vector<bool> is_sole(history.size());  // its transaction's last update of the key, and the only one there with its version
+  std::vector<bool> is_sole(history.size());  // its transaction's last update of the key, and the only one with its version and value
   for (const OnKey& key : operations_by_key(history)) {
     std::vector<Ranked> chain;
     for (const OpId update : key.updates) chain.push_back({of_update(history, update).value_or(kNone), update});
     sort_by_rank(chain);
-    for (const Ranked& update : chain) is_sole[index(update.op)] = with_rank(chain, update.rank).size() == 1;
+    for (std::size_t i = 0; i < chain.size(); ++i) {
+      const bool is_twin = i > 0 && chain[i - 1].rank == chain[i].rank && history.value(chain[i - 1].op) == history.value(chain[i].op);
+      is_sole[index(chain[i].op)] = !is_twin;
+      if (is_twin) is_sole[index(chain[i - 1].op)] = false;
+    }
   }
   const auto changes_value = [&](const Ranked& write) { return is_sole[index(write.op)] && !repeats[index(write.op)]; };
   std::copy_if(writes.begin(), writes.end(), std::back_inserter(changes), changes_value);
