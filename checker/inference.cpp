@@ -28,9 +28,9 @@ Inference::Inference(const BaseRelations& relations) : relations_(&relations), o
 bool Inference::follows(const Model& stronger, const Model& weaker) const {
   const bool keeps_all_sessions = relations_->gaps() || (one_key_ && keeps_sessions(kLinearizable, relations_->history()));
   // Without gaps, the evidence for linearizable is an order of each key, which says no more about sessions than that for cache.
-  if (stronger == kLinearizable && weaker != kLinearizable && !keeps_all_sessions)
-    return implies(kCache, weaker) ? implies_on(relations_->history(), kCache, weaker, false) : weaker.change != Change::none;
-  if (!implies_on(relations_->history(), one_key_ && stronger == kCache ? kSequential : stronger, weaker, keeps_all_sessions)) return false;
+  const bool is_by_key = stronger == kLinearizable && weaker.extends != Base::real_time && !keeps_all_sessions;
+  const Model& proved = is_by_key ? kCache : one_key_ && stronger == kCache ? kSequential : stronger;
+  if (!implies_on(relations_->history(), proved, weaker, keeps_all_sessions)) return false;
   const bool reads_more = stronger.unknown_cas == UnknownCas::wrote && weaker.unknown_cas == UnknownCas::found_expected;
   return !reads_more || relations_->history().transactional() || !has_cas_of_unknown_outcome(*relations_);
 }
