@@ -28,6 +28,7 @@
 #include "adapters/formats/schedule/schedule.hpp"
 #include "adapters/formats/timekiller/timekiller.hpp"
 #include "adapters/formats/viper/viper.hpp"
+#include "adapters/gaps.hpp"
 #include "adapters/input/compressed.hpp"
 #include "adapters/input/files.hpp"
 #include "adapters/input/input_text.hpp"
@@ -336,13 +337,19 @@ LoadedOrErrors with_rereading(ReadOptions options, const Read& read) {
   return read_and_weigh(options, read);
 }
 
+LoadedOrErrors noting_lack_of_results(LoadedOrErrors loaded, const ReadOptions& options) {
+  if (!loaded || options.allow_untested || options.asked || loaded->history.header().typed.as != Typed::As::nothing) return loaded;
+  if (!has_result(loaded->history)) loaded->history = with_reader_note(loaded->history, warning_of(needs::kAnswer));
+  return loaded;
+}
+
 /// What load() does with an input once it is there.
 Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Result<InputText, InputError> input, const Format* format, const ReadOptions& options) {
   if (!input) return Unexpected(std::vector<InputError>{std::move(input).error()});
   const auto kept = std::make_shared<const InputText>(std::move(*input));
   ReadOptions named = options;
   named.file = path;
-  return with_rereading(named, [&](const ReadOptions& with) { return load_text(path, kept, format, with); });
+  return noting_lack_of_results(with_rereading(named, [&](const ReadOptions& with) { return load_text(path, kept, format, with); }), options);
 }
 
 }  // namespace
@@ -372,7 +379,7 @@ Result<Loaded, std::vector<InputError>> load(const std::string& path, const Form
     history = unless_initial_is_wrong(std::move(history), options);
     if (history) history = with_asked_durations(*std::move(history), folder->format, options);
     if (!history) return Unexpected(std::move(history).error());
-    return Loaded{std::move(history).value(), folder->format};
+    return noting_lack_of_results(Loaded{std::move(history).value(), folder->format}, options);
   }
   return load_input(path, path == "-" ? InputText::standard_input() : InputText::file(path), format, options);
 }

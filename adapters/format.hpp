@@ -64,6 +64,9 @@ struct ReadOptions {
   bool is_for_a_gate = false;                            ///< advice shows the JSON of a gate's subject instead of a command line
   bool version_order = false;                            ///< declares Header::version_order, whatever the file says
   std::shared_ptr<const UserCommand> command = nullptr;  ///< what the user ran; the commands that messages suggest repeat its options
+  /// Without this, load() and load_bytes() add the note `no-reads` to a log in which no operation returned a result, and check() and classify() then
+  /// answer unknown instead of satisfied. A caller that sets `asked` applies that rule itself.
+  bool allow_untested = false;
 };
 
 /// Begins each option in the message of a rejection. Any other line break in a message comes from the user's file.

@@ -34,16 +34,6 @@ class GapFinder {
     return !history_.empty();
   }
 
-  [[nodiscard]] bool tries_to_read() const {
-    for (std::size_t i = 0; i < history_.size(); ++i) {
-      const Kind kind = history_.kind(id_at<OpId>(i));
-      if (status_answers_ || kind == Kind::call || kind == Kind::read || kind == Kind::contains || kind == Kind::dequeue ||
-          kind == Kind::pop)
-        return true;
-    }
-    return false;
-  }
-
  private:
   template <class Predicate>
   [[nodiscard]] bool any_ok(Predicate holds) const {
@@ -201,7 +191,6 @@ void Gaps::add(const Gaps& other) {
   if (other.operations == 0) return;
   if (operations == 0) codes = other.codes;
   operations += other.operations;
-  tried_to_read = tried_to_read || other.tried_to_read;
   std::erase_if(codes, [&](const std::string& code) { return !other.codes.contains(code) && code != needs::kAllAnswers.code; });
   if (other.codes.contains(needs::kAllAnswers.code)) codes.emplace(needs::kAllAnswers.code);
 }
@@ -218,13 +207,18 @@ const Need* Gaps::first(const Model* model) const {
 Gaps gaps_of(const History& history, std::span<const Model* const> models) {
   const std::optional<SubHistory> reads = history.has_scans() ? std::optional(scans::with_reads(history)) : std::nullopt;
   const GapFinder finder(reads ? reads->history : history);
-  Gaps gaps{.operations = history.size(), .tried_to_read = finder.tries_to_read()};
+  Gaps gaps{.operations = history.size()};
   for (const Need* need : needs::kAll) {
     const auto concerns = [need](const Model* model) { return need->concerns(*model); };
     if ((need->concerns == nullptr || std::any_of(models.begin(), models.end(), concerns)) && !finder.meets(*need))
       gaps.codes.emplace(need->code);
   }
   return gaps;
+}
+
+bool has_result(const History& history) {
+  if (history.has_scans()) return GapFinder(scans::with_reads(history).history).meets(needs::kAnswer);
+  return GapFinder(history).meets(needs::kAnswer);
 }
 
 std::string untested_text(const Need& need) {

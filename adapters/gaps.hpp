@@ -16,7 +16,6 @@ namespace clio {
 /// of every unmet need.
 struct Gaps {
   std::uint64_t operations = 0;
-  bool tried_to_read = false;  ///< true if a read was attempted, whatever its outcome
   std::set<std::string, std::less<>> codes = {};
 
   /// Merges the gaps of another history into these. A need is met if either history meets it. The exception is needs::kAllAnswers (no
@@ -25,14 +24,14 @@ struct Gaps {
   /// Returns the first unmet need that applies to `model`, or null if all are met. If `model` is null, considers only the needs that apply
   /// to every model.
   [[nodiscard]] const Need* first(const Model* model = nullptr) const;
-  /// Like first(), but more lenient, for histories that users supply. Such a history needs a successful read only if it attempts a read and
-  /// has at least kExampleOperations operations (checker/models/needs.hpp).
-  [[nodiscard]] const Need* refusal(const Model& model) const;
   friend bool operator==(const Gaps&, const Gaps&) = default;
 };
 
 /// Finds the needs of `models` that the history does not meet. Cost: O(n), but the search usually stops after a few operations.
 [[nodiscard]] Gaps gaps_of(const History& history, std::span<const Model* const> models);
+
+/// True if some operation returned a result that could have been wrong (needs::kAnswer).
+[[nodiscard]] bool has_result(const History& history);
 
 /// Returns the reason to print with the verdict "unknown" when `need` is unmet: "the model is not tested, because ...".
 [[nodiscard]] std::string untested_text(const Need& need);
@@ -48,12 +47,11 @@ struct Gaps {
 // For nlohmann/json.
 template <class Json>
 void to_json(Json& json, const Gaps& gaps) {
-  json = {{"operations", gaps.operations}, {"tried_to_read", gaps.tried_to_read}, {"codes", gaps.codes}};
+  json = {{"operations", gaps.operations}, {"codes", gaps.codes}};
 }
 template <class Json>
 void from_json(const Json& json, Gaps& gaps) {
   json.at("operations").get_to(gaps.operations);
-  json.at("tried_to_read").get_to(gaps.tried_to_read);
   json.at("codes").get_to(gaps.codes);
 }
 

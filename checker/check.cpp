@@ -15,6 +15,7 @@
 #include "checker/future_reads.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
+#include "checker/models/needs.hpp"
 #include "checker/scans/scans.hpp"
 #include "checker/textbook/textbook.hpp"
 #include "checker/unsure_cas.hpp"
@@ -111,20 +112,35 @@ std::string not_applicable(const History& history, const Model& model) {
   return {};
 }
 
+namespace {
+
+/// A log that the reader has found to have no result cannot pass (ReadOptions::allow_untested).
+std::vector<Verdict> unless_untested(std::vector<Verdict> verdicts, const History& history) {
+  const Warning* const note = find_note(history.header(), needs::kAnswer.code);
+  for (Verdict& verdict : verdicts) {
+    if (note != nullptr && verdict.answer == Answer::satisfied) verdict = {.model = verdict.model, .reason = note->text, .applies = false};
+  }
+  return verdicts;
+}
+
+}  // namespace
+
 Verdict check(const History& history, const Model& model, const CheckOptions& options) {
   const Model* const models[] = {&model};
-  return std::move(check(BaseRelations(history), models, options).front());
+  return std::move(check(history, models, options).front());
 }
 
 std::vector<Verdict> check(const History& history, std::span<const Model* const> models, const CheckOptions& options) {
-  return check(BaseRelations(history), models, options);
+  return unless_untested(check(BaseRelations(history), models, options), history);
 }
 
 std::vector<Verdict> check(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options) {
   return decide_with_doubts(relations, models, options, Chosen::by_name);
 }
 
-std::vector<Verdict> classify(const History& history, const CheckOptions& options) { return classify(BaseRelations(history), options); }
+std::vector<Verdict> classify(const History& history, const CheckOptions& options) {
+  return unless_untested(classify(BaseRelations(history), options), history);
+}
 
 std::vector<Verdict> classify(const BaseRelations& relations, const CheckOptions& options) {
   std::vector<const Model*> models;

@@ -14,7 +14,8 @@ namespace clio {
 namespace {
 
 /// The verdict, or the line and the message of the refusal.
-std::string outcome_of_text(const std::string& text, const ReadOptions& options = {}, const Model& model = kLinearizable) {
+std::string outcome_of_text(const std::string& text, ReadOptions options = {}, const Model& model = kLinearizable) {
+  options.allow_untested = true;  // these logs are too short to have a read
   const auto loaded = load_bytes("run.log", text, options);
   if (!loaded) return std::to_string(loaded.error().front().line) + ": " + loaded.error().front().message;
   return std::string(name_of(check(loaded->history, model).answer));

@@ -169,6 +169,18 @@ TEST(ContradictoryRows, TheSumsThatAddsReturnCannotBeIgnoredIfTheyDecideTheVerdi
   EXPECT_EQ(answer_to(log("2"), typed_options("process=client", "counter")).verdict, "satisfied");
 }
 
+TEST(LoadedLogs, WithoutAResultPassOnlyOnRequest) {
+  const auto answer = [](const std::string& text, const ReadOptions& options) {
+    const History history = load_bytes("log", text, options).value().history;
+    EXPECT_EQ(classify(history).front().answer, check(history, kLinearizable).answer);
+    return check(history, kLinearizable).answer;
+  };
+  EXPECT_EQ(answer(go_log({kPutA}), {}), Answer::unknown);
+  EXPECT_EQ(answer(go_log({kPutA}), {.allow_untested = true}), Answer::satisfied);
+  EXPECT_EQ(answer(go_log({kPutA, kGetA}), {}), Answer::satisfied);
+  EXPECT_EQ(answer("P1: W(x)1\n", {}), Answer::satisfied);
+}
+
 TEST(AmbiguousDiagrams, AreRejectedOnlyIfTheReadingsDisagree) {
   for (const std::string text : {"x.write(4)\ny.write(9)\nx.read() -> 9\n", "A.write(4)\nB.write(9)\nA.read() -> 4\n",
                                  "P1: W(x)7---------\nP2: -------R(x)0---\n", "A: put x 1\nB: get x -> nil\n"}) {

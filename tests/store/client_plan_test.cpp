@@ -116,7 +116,7 @@ class ClientPlans : public testing::Test {
     Result<ClientRunResult, std::string> result = run_clients(runtime_, config_, "client", hooks_);
     ASSERT_TRUE(result.has_value()) << result.error();
     result_ = std::move(result).value();
-    Result<Loaded, std::vector<InputError>> loaded = load(journal->path());
+    Result<Loaded, std::vector<InputError>> loaded = load(journal->path(), nullptr, {.allow_untested = true});
     ASSERT_TRUE(loaded.has_value()) << loaded.error().front().message;
     history_ = std::move(loaded->history);
     journal->remove();

@@ -62,7 +62,7 @@ class ClientRuns : public testing::Test {
     history_ = History();
     EXPECT_EQ(journal != nullptr, result.has_value()) << "nothing is left of a run that could not begin";
     if (!journal) return result;
-    Result<Loaded, std::vector<InputError>> loaded = load(journal->path());
+    Result<Loaded, std::vector<InputError>> loaded = load(journal->path(), nullptr, {.allow_untested = true});
     EXPECT_TRUE(loaded.has_value()) << loaded.error().front().message;
     if (loaded) history_ = std::move(loaded->history);
     journal->remove();

@@ -119,7 +119,7 @@ class ConvertCommand final : public Command {
     if (out_ == "-" || out_.starts_with("/dev/") || beginning_of(out_).empty()) return true;
     if (is_written_as(history, to, out_)) return true;
     if (std::filesystem::path(in_).extension() == std::filesystem::path(out_).extension()) return false;
-    const Result<Loaded, std::vector<InputError>> old = load(out_, &to, {.object = history.header().user});
+    const Result<Loaded, std::vector<InputError>> old = load(out_, &to, {.object = history.header().user, .allow_untested = true});
     return old && is_written_as(old->history, to, out_);
   }
 

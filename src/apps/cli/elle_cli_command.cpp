@@ -48,8 +48,6 @@ Exit status:
 
 constexpr const char* kNoResult = "no operation returned a result; with --allow-untested, Clio prints true as elle-cli does";
 
-bool has_result(const History& history) { return !gaps_of(history, {}).codes.contains(needs::kAnswer.code); }
-
 /// One of elle-cli's checkers: the object that its histories hold.
 struct ElleChecker {
   std::string_view name;
@@ -272,6 +270,7 @@ class ElleCliCommand final : public Command {
   [[nodiscard]] Result<elle::Readings, std::vector<InputError>> read_file(const std::string& file, const ElleChecker& checker) const {
     ReadOptions reading;
     reading.jobs = limits_.jobs();
+    reading.allow_untested = true;  // judge_file() applies the rule
     reading.file = file;
     if (!checker.of_elle) {  // Knossos: a read of nil says nothing, a failed compare-and-set did not happen
       reading.read_nil = ReadOptions::ReadNil::unknown;

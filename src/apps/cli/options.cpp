@@ -184,7 +184,7 @@ const Format* InputOptions::format() const { return format_.empty() ? nullptr : 
 ReadOptions InputOptions::read_options() const {
   UserCommand command = parsed_command(*command_);
   if (!paths_.empty()) command.arguments.clear();  // a suggestion is about one of the files
-  ReadOptions options{.command = std::make_shared<UserCommand>(std::move(command))};
+  ReadOptions options{.command = std::make_shared<UserCommand>(std::move(command)), .allow_untested = true};  // judge() applies that rule
   if (initial_option_ != nullptr && initial_option_->count() > 0) {
     std::optional<Value> json = value_of_json(initial_);
     if (!json && (!object_.empty() || initial_.starts_with('{'))) {  // the state of a user's object, such as the accounts of a bank

@@ -336,7 +336,8 @@ class ClientRecording {
   }
 
   [[nodiscard]] Result<Loaded, std::vector<InputError>> load_journal() const {
-    return load(journal_->path(), format_named("recording"), {.object = object_.built_in ? nullptr : object_.script});
+    return load(journal_->path(), format_named("recording"),
+                {.object = object_.built_in ? nullptr : object_.script, .allow_untested = true});
   }
 
   [[nodiscard]] History recorded_history(const ClientRunResult& run) const {

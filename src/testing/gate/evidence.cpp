@@ -84,6 +84,7 @@ std::string kept_text(const History& history) {
 History as_kept(const History& history) {
   ReadOptions options;
   options.object = history.header().user;
+  options.allow_untested = true;  // a gate looks at all runs together
   Result<Loaded, std::vector<InputError>> loaded = load_bytes("history.jsonl", kept_text(history), options);
   if (loaded && loaded->history.size() == history.size()) return std::move(loaded->history);
   return sub_history(history, all_operations(history)).history;

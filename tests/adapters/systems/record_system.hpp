@@ -35,7 +35,7 @@ inline Result<RecordedRun, std::string> record_system(const run::Scenario& confi
   Result<ClientRunResult, std::string> result = run_system(config, run, hooks);
   if (!result) return Unexpected(result.error() + said);
   if (!result->stopped.empty()) return Unexpected(result->stopped);
-  Result<Loaded, std::vector<InputError>> loaded = load(journal->path(), format_named("recording"));
+  Result<Loaded, std::vector<InputError>> loaded = load(journal->path(), format_named("recording"), {.allow_untested = true});
   if (!loaded) return Unexpected(journal->path() + ": " + loaded.error().front().message);
   History history = with_faults(std::move(loaded->history), result->faults);
   return RecordedRun{std::move(result).value(), std::move(history)};

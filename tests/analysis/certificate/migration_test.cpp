@@ -13,7 +13,7 @@ namespace {
 
 /// The answer of `clio verify` to a certificate of "satisfied".
 verify::Answer ruling_on(const std::string& rows, const std::string& model, const std::string& lines) {
-  const History history = std::move(load_bytes("h.csv", "process,op,value,call,return\n" + rows).value().history);
+  const History history = std::move(load_bytes("h.csv", "process,op,value,call,return\n" + rows, {.allow_untested = true}).value().history);
   const std::string text = "clio-certificate 1\nmodel " + model + "\nverdict satisfied\nhistory " + digest(history) + "\n" + lines;
   const verify::Answer refusal = verify::verify(history, text);
   EXPECT_EQ(refusal.outcome, verify::Ruling::refused) << text;
@@ -22,7 +22,7 @@ verify::Answer ruling_on(const std::string& rows, const std::string& model, cons
 
 /// The answer of `clio verify` to a certificate of "violated" that 0.7.0 wrote with --version-order. `proof` begins with the digest.
 verify::Answer ruling_by_versions(const std::string& table, const std::string& model, const std::string& proof) {
-  const History history = std::move(load_bytes("h.csv", table).value().history);
+  const History history = std::move(load_bytes("h.csv", table, {.allow_untested = true}).value().history);
   const std::string text = "clio-certificate 1\nmodel " + model + "\nverdict violated\nversion-order\nhistory " + proof + "# rules 2\n";
   const verify::Answer refusal = verify::verify(history, text);
   EXPECT_EQ(refusal.outcome, verify::Ruling::refused) << text;

@@ -11,7 +11,7 @@ namespace clio::test {
 
 /// Parses a history in any format. Fails the test if the text is rejected.
 inline History history_in(const std::string& text) {
-  auto loaded = load_bytes("text", text);
+  auto loaded = load_bytes("text", text, {.allow_untested = true});
   if (loaded) return std::move(loaded).value().history;
   ADD_FAILURE() << loaded.error().front().line << ": " << loaded.error().front().message << "\n" << text;
   return {};
@@ -19,7 +19,7 @@ inline History history_in(const std::string& text) {
 
 /// Returns the error with which the text is rejected, or an empty string if it is accepted.
 inline std::string refusal_of(const std::string& text) {
-  const auto loaded = load_bytes("text", text);
+  const auto loaded = load_bytes("text", text, {.allow_untested = true});
   return loaded ? "" : loaded.error().front().message;
 }
 
