@@ -44,7 +44,7 @@ TEST(Settings, ChangeWhatTheyName) {
       {"heartbeat", "5"},   {"suspect-after", "6"},  {"lease", "7"},        {"election", "8"},       {"retry", "9"},            {"attempt", "10"},
       {"deadline", "11"},   {"duration", "12"},      {"settle", "13"},      {"liveness", "14"},     {"object", "list"},        {"transactions", "3"},
       {"rotate-keys", "yes"}, {"majority-serves", "yes"}, {"start-seed", "3"}, {"date", "2030-01-31"}, {"opening-reads", "no"}, {"on-demand", "yes"}, {"scans", "yes"}, {"rejoin", "yes"},
-      {"one-writer", "yes"}, {"version-order", "yes"}, {"cores", "8"}};
+      {"one-writer", "yes"}, {"version-order", "yes"}, {"cores", "8"}, {"recovery-limit", "15"}, {"warm-up", "16"}};
   for (const auto& [name, value] : kOther) {
     store::RunConfig config = toy_config();
     const Setting* setting = setting_named(name);

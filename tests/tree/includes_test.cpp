@@ -50,7 +50,7 @@ const std::vector<std::pair<std::string, Folders>> kLayers{
     {"compare", {"checker", "adapters", "text", "judgement", "runtime", "servers", "store", "record", "search", "subjects"}},
     {"gate",
      {"checker", "adapters", "text", "json", "api", "judgement", "draw", "report", "jepsen", "run", "runtime", "servers", "store", "record",
-      "maelstrom", "search", "subjects"}},
+      "maelstrom", "search", "subjects", "compose"}},
     // Programs and libraries.
     {"c_api", {"checker", "adapters", "judgement", "report"}},
     {"playground", {"checker", "adapters", "text", "json", "judgement", "report", "run", "store", "record"}},

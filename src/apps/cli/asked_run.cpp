@@ -10,8 +10,8 @@
 #include "checker/platform/platform.hpp"
 #include "src/apps/cli/known_words.hpp"
 #include "src/apps/cli/record_output.hpp"
+#include "src/simulator/servers/run_secrets.hpp"
 #include "src/simulator/servers/server_file.hpp"
-#include "src/support/text/secrets.hpp"
 #include "src/support/text/server_urls.hpp"
 #include "src/testing/record/description_rules.hpp"
 #include "src/testing/record/replay_options.hpp"
@@ -47,7 +47,7 @@ std::optional<std::string> server_placeholder_in(const std::string& command) {
 /// Other options are read by its faults and roles, and would get the blame.
 void expect_outline(const ServersToRun& servers) {
   const Result<ServerFileOutline, std::string> outline = outline_of_file(servers);
-  if (!outline) throw UsageError(Secrets(usable(server_file_text(servers))).hidden_in(outline.error()));
+  if (!outline) throw UsageError(secrets_of(servers).hidden_in(outline.error()));
 }
 
 /// What is run, with all defaults.
@@ -180,6 +180,12 @@ AskedRun asked_run(const RecordRequest& request) {
   if (!request.scenario.empty()) read_asked_scenario(asked);
   asked.usual = test.scenario;
   set_asked_settings(request, test);
+  if (!request.scenario.empty()) test.given.fixed.insert("duration");
+  // A replay, which has a scenario or a record, must end where the saved run ended.
+  if (test.may_wait_longer() && request.scenario.empty() && request.outputs.record.empty()) {
+    test.scenario.recovery_limit = run::kLongestRecovery;
+    if (!test.scenario.faults.swarm) asked.usual.recovery_limit = run::kLongestRecovery;  // the options of a swarm's run name --liveness
+  }
   const bool has_other_duration = test.scenario.duration != asked.usual.duration;
   test.given.fills_duration = test.judges_servers() && has_other_duration && !test.given.fixed.contains("ops") && !test.scenario.plan;
   settle(asked);

@@ -54,6 +54,7 @@ class GateCommand final : public Command {
     command.add_option("--from", from_, "The first seed")->default_str(kConfigured + std::to_string(usual.seeds.from))->type_name("S");
     command.add_option("--only", only_, "Run only the subject (system under test) or the case with this name")->type_name("NAME");
     add_shrink_option(command, shrink_);
+    command.add_flag("--pcap", captures_, "Also save the traffic of each smallest run, for Wireshark. Secrets in the traffic are not hidden");
     command.add_option("--shard", shard_, "Split the seeds into N shards and run only shard K, as in --shard 3/8")->type_name("K/N");
     colour_.add(command);
     command.add_flag("--self-test", self_test_, "Test every protocol of the included store, and check that each of its deliberate bugs is caught")->group(kInstead);
@@ -170,6 +171,7 @@ class GateCommand final : public Command {
     GateSession session(console, out_of_time_);
     gate::GateOptions options = session.options(out_, limits_.jobs());
     options.base = base;
+    options.captures = captures_;
     try {
       auto result = run(options);
       rerun_ = session.rerun(own_command());
@@ -212,6 +214,7 @@ class GateCommand final : public Command {
 
   const CLI::App* command_ = nullptr;
   std::string path_, recheck_, shard_, base_, out_ = kDefaultOut;
+  bool captures_ = false;
   std::vector<std::string> merge_;
   bool self_test_ = false, json_ = false, verbose_ = false;
   std::optional<std::int64_t> seeds_, from_;

@@ -10,8 +10,6 @@
 #include <system_error>
 
 #include "adapters/formats/native/native.hpp"
-#include "adapters/json/configuration_text.hpp"
-#include "adapters/text/shell_word.hpp"
 #include "checker/history/parts.hpp"
 #include "src/apps/cli/asked_run.hpp"
 #include "src/apps/cli/order_taker.hpp"
@@ -26,6 +24,8 @@
 #include "src/simulator/run/record.hpp"
 #include "src/simulator/run/time_units.hpp"
 #include "src/simulator/runtime/capture.hpp"
+#include "src/simulator/servers/run_folder.hpp"
+#include "src/simulator/servers/run_secrets.hpp"
 #include "src/simulator/servers/system_run.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/masked_line.hpp"
@@ -36,12 +36,9 @@
 #include "src/testing/record/replay_options.hpp"
 #include "src/testing/search/coverage_text.hpp"
 #include "src/testing/search/shortfalls.hpp"
-#include "src/testing/subjects/shell_run.hpp"
 
 namespace clio {
 namespace {
-
-constexpr std::chrono::seconds kTimeToInterrupt{5};
 
 /// An ending for keys that no other run has: the time, and four random digits for runs that begin at once.
 std::string fresh_key_ending() {
@@ -73,35 +70,9 @@ void add_words_of(const std::string& command, std::size_t nodes, std::vector<std
   }
 }
 
-/// The user's commands, and the text of the server file, which holds more of them.
-std::vector<std::string> commands_in(const ServersToRun& servers) {
-  std::vector<std::string> commands{servers.client, servers.api, servers.server, servers.first_server, servers.system};
-  for (const auto& [name, command] : servers.finally) commands.push_back(command);
-  std::error_code unknown;
-  if (std::filesystem::is_regular_file(servers.server_file, unknown)) commands.push_back(usable(configuration_text(servers.server_file)));
-  if (!servers.translation.empty()) commands.push_back(servers.translation);
-  return commands;
-}
-
-/// The passwords of all commands.
-class RunSecrets {
- public:
-  RunSecrets(const std::vector<std::string>& commands, const std::string& at) : secrets_(commands.begin(), commands.end()) {
-    secrets_.emplace_back("--at " + shell_quoted(at));
-  }
-
-  [[nodiscard]] std::string hidden_in(std::string text) const {
-    for (const Secrets& secrets : secrets_) text = secrets.hidden_in(std::move(text));
-    return text;
-  }
-
- private:
-  std::vector<Secrets> secrets_;
-};
-
 class ClientRecording {
  public:
-  ClientRecording(AskedRun asked, const std::vector<std::string>& commands, const RunSecrets& secrets, Console& console)
+  ClientRecording(AskedRun asked, const std::vector<std::string>& commands, const Secrets& secrets, Console& console)
       : secrets_(secrets),
         console_(console),
         asked_(std::move(asked)),
@@ -193,14 +164,13 @@ class ClientRecording {
     return files;
   }
 
-  [[nodiscard]] std::string options_text(const std::string& scenario) const {
-    return options_of(without_passwords(asked_.test), asked_.usual, scenario);
-  }
-
   Recorder& begin_journal(Journal::Initial initial, Journal::Clock clock) {
     const std::string source = servers_.are_own() ? "servers" : servers_.system.empty() ? "clients" : Secrets(servers_.system).command();
     // Only the scenario's name counts, so that a copy of its folder gives the same bytes.
-    const std::string about = "clio record " + options_text(std::filesystem::path(asked_.scenario_file).filename().string());
+    TestDescription test = without_passwords(asked_.test);
+    test.scenario.recovery_limit = asked_.usual.recovery_limit;  // a limit that is not reached must not change the bytes
+    const std::string about =
+        "clio record " + options_of(test, asked_.usual, std::filesystem::path(asked_.scenario_file).filename().string());
     journal_ = journal_for(files_.history, source + ", seed " + std::to_string(config_.seed), about, std::move(initial), object_.name,
                            std::move(clock));
     return journal_->recorder();
@@ -257,15 +227,16 @@ class ClientRecording {
     write_record(files_.record, record);
   }
 
-  /// Prints what the run is about to overwrite. A user at a terminal gets time to interrupt it.
-  [[nodiscard]] std::chrono::seconds warn_of(Overwritten overwritten) {
-    if (asked_.test.simulated()) overwritten.unread.clear();  // the servers are new, and clients reach no others
+  /// A running store may have data. A late write, a lagging replica or another run would also show values that this run never wrote.
+  [[nodiscard]] bool has_new_keys() const { return !servers_.are_started() && (object_.workload || servers_.key_prefix != ""); }
+
+  /// Only an empty --key-prefix allows a run to overwrite other people's data. Simulated servers have none.
+  [[nodiscard]] std::optional<std::string> objection_to_overwriting(Overwritten overwritten) {
+    if (asked_.test.simulated() || has_new_keys()) overwritten.unread.clear();
+    if (!asked_.test.simulated() && servers_.key_prefix != "" && !overwritten.foreign.empty()) return overwritten.refusal();
     for (const Warning& warning : overwritten.warnings()) warn(warning);
-    if (!overwritten.note().empty()) console_.err << "clio: " << secrets_.hidden_in(overwritten.note()) << '\n';
-    const bool waits = console_.err_is_terminal && overwritten.is_alarming() && !asked_.test.simulated();
-    if (waits) console_.err << "clio: the run begins in " << kTimeToInterrupt.count() << " seconds; press Ctrl-C to cancel\n";
-    console_.err << std::flush;
-    return waits ? kTimeToInterrupt : std::chrono::seconds(0);
+    if (!overwritten.note().empty()) console_.err << "clio: " << secrets_.hidden_in(overwritten.note()) << '\n' << std::flush;
+    return std::nullopt;
   }
 
   void name_keys(const ClientRunHooks& hooks) const {
@@ -277,8 +248,6 @@ class ClientRecording {
   }
 
   ClientRunResult run_programs() {
-    // In a deployment, a late write, a lagging replica or a run next to this one would show values that this run never wrote.
-    const bool fresh_keys = object_.workload ? !servers_.are_started() : !servers_.at.empty() && servers_.key_prefix != "";
     const ClientRunHooks hooks{
         .record = [this](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
           return begin_journal(std::move(initial), std::move(clock));
@@ -286,9 +255,9 @@ class ClientRecording {
         .said = [this](const std::string& line) { console_.err << printable(secrets_.hidden_in(line)) << '\n'; },
         .workload = object_.workload.get(),
         .built_in = object_.built_in,
-        .keys_end = fresh_keys ? fresh_key_ending() : "",
+        .keys_end = has_new_keys() ? fresh_key_ending() : "",
         .key_prefix = servers_.key_prefix.value_or(""),
-        .overwrites = [this](const Overwritten& overwritten) { return warn_of(overwritten); },
+        .overwrites = [this](const Overwritten& overwritten) { return objection_to_overwriting(overwritten); },
         .warned = [this](const Warning& warning) { warn(warning); },
         .lists_calls = !files_.record.empty(),
         .script = object_.script.get(),
@@ -381,7 +350,7 @@ class ClientRecording {
 
   void summarise(const ClientRunResult& run, const History& history, const run::Coverage& coverage, std::ostream& out) const {
     if (!asked_.story.name.empty()) out << asked_.story.name << '\n';
-    out << options_text(asked_.scenario_file) << '\n';
+    out << options_of(without_passwords(asked_.test), asked_.usual, asked_.scenario_file) << '\n';
     const std::string all =
         history.transactional() ? counted(run.ok + run.failed + run.unknown, "transaction") : counted(history.size(), "operation");
     out << "  " << all << ": " << statuses_text(run.ok, run.failed, run.unknown) << "; " << milliseconds_text(run.ended)
@@ -413,7 +382,8 @@ class ClientRecording {
   }
 
   void advise(const ClientRunResult& run, std::ostream& out) const {
-    const bool long_run_asked = config_.duration != asked_.usual.duration && !config_.plan && !config_.faults.swarm;
+    const bool long_run_asked = config_.duration != asked_.usual.duration && !config_.plan && !config_.faults.swarm &&
+                                config_.duration != default_duration(config_.workload, asked_.usual);
     if (long_run_asked && run.ended < config_.duration) {
       out << "  all operations finished before --duration elapsed; pass --ops " << operations_for_duration(config_)
           << " to fill the whole duration\n";
@@ -428,7 +398,7 @@ class ClientRecording {
                                     : "  a run in real time cannot be reproduced exactly; for reproducible runs, pass --runtime sim\n");
   }
 
-  const RunSecrets& secrets_;
+  const Secrets& secrets_;
   Console& console_;
   AskedRun asked_;
   const run::Scenario& config_;
@@ -445,15 +415,18 @@ class ClientRecording {
 
 ExitStatus record_clients(AskedRun asked, Console& console) {
   const std::vector<std::string> commands = commands_in(asked.test.servers());
-  const RunSecrets secrets(commands, asked.test.servers().at);
+  const Secrets secrets = secrets_of(asked.test.servers());
   const RecordOutputs files = asked.outputs;
-  const bool goes_on = asked.goes_on;
+  const auto hide_in_logs = [&, goes_on = asked.goes_on] {
+    if (!files.folder.empty() && !goes_on) secrets.hide_in_files(std::filesystem::path(files.folder) / "logs");
+  };
   std::optional<ClientRecording> recording;
   try {
     const ExitStatus status = recording.emplace(std::move(asked), commands, secrets, console).run();
-    if (!files.folder.empty() && !goes_on) run::hide_secrets_in_logs(std::filesystem::path(files.folder) / "logs", commands);
+    hide_in_logs();
     return status;
   } catch (const UsageError& error) {
+    if (std::filesystem::exists(std::filesystem::path(files.folder) / RunFolder::kAssertions)) hide_in_logs();  // they are not the user's
     const run::Finding why{.grade = run::Grade::not_run,
                            .code = recording && recording->has_begun() ? "" : run::kNotBegun,
                            .what = secrets.hidden_in(error.what())};

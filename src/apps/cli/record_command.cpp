@@ -120,7 +120,7 @@ class RecordCommand final : public Command {
     faults->description(faults->get_description() + ". " + kinds_of_faults_text());
     CLI::Option* duration = command.get_option("--duration");
     duration->description(duration->get_description() + ". With --server, the default for --ops is chosen to fill this duration");
-    command.add_option_function<std::string>("--key-prefix", [this](const std::string& text) { request_.servers.key_prefix = text; }, "A prefix for every key; applies to --client and --system")
+    command.add_option_function<std::string>("--key-prefix", [this](const std::string& text) { request_.servers.key_prefix = text; }, "A prefix for every key; applies to --client and --system. Servers that are already running get new keys in each run. With '', registers are called k0, k1, ... instead, and are overwritten")
         ->type_name("TEXT")
         ->default_str(std::string(kOwnKeyPrefix) + " with --at, else none")
         ->group(workload);

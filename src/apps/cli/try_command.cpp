@@ -32,9 +32,9 @@ constexpr const char* kTryFooter = R"(Placeholders in --server:
   {peer_port}, {peer_addresses}, {other_peer_addresses}, ...  a second port for each node
 
 Placeholders in templates: {key}, {value}, {expected}, their base64 forms {key64}, {value64} and
-{expected64}, the value's {length}, {request_id} and {client_id}. Commands also have {address},
-{host}, {port} and {addresses}. Patterns have {key}, {value}, {number}, {numeric}, {word}
-and {any}.
+{expected64}, the value's {length}, {request_id}, {client_id}, and {env.NAME} for a secret in an
+environment variable. Commands also have {address}, {host}, {port} and {addresses}. Patterns have
+{key}, {value}, {number}, {numeric}, {word} and {any}.
 
 Examples:
   clio try --server './kv --id {id} --listen {address} --peers {addresses} --data {folder}' \
@@ -163,19 +163,23 @@ class TryCommand final : public Command {
   ExitStatus run(Console& console) override {
     if (compose_.prints_translation(gate_.servers, console.out)) return ExitStatus::holds;
     complete_options();
+    variables_ = move_secrets_to_environment(api_.headers);
     if (gate_.servers.compose.is_used()) {
       gate_.servers.translation = usable(server_file_text(gate_.servers));
       console.out << grouping_text(gate_.servers, api_.addresses) << std::flush;
     }
-    const std::optional<Probed> probed = probe_store(gate_, api_, hints_);
+    const std::optional<Probed> probed = probe_store(gate_, api_, hints_, console);
     if (!probed) {
       console.out << "interrupted while probing the store's responses\n";
       return ExitStatus::undecided;
     }
     api_ = probed->api;
     gate_.operations = probed->operations;
+    gate_.warm_up = probed->warm_up;
     console.out << rules_text(api_);
-    if (gate_.operations) console.out << "Requests are slow to simulate, so each run has only " << *gate_.operations << " operations.\n";
+    if (gate_.operations)
+      console.out << "Requests are slow to simulate, so each run has only " << *gate_.operations
+                  << " operations, besides the reads before and after it.\n";
     console.out << std::flush;
     const std::string text = gate_text(gate_, api_);
     const gate::Config config = config_of(text);
@@ -277,6 +281,11 @@ class TryCommand final : public Command {
     if (one.faults == kWithoutFaults && one.grades.contains(run::Grade::violated))
       console.out << wrapped(weaker_models_text(one), kWidth, "") << "\n";
     console.out << "The test and its response rules are saved. To run it in CI: " << printable(gate_command()) << "\n";
+    if (!variables_.empty()) {
+      const std::string advice =
+          "The values of the headers are not saved. Before you run or replay the test, put them into the environment as ";
+      console.out << wrapped(advice + listed(variables_) + ".", kWidth, "") << "\n";
+    }
     return status;
   }
 
@@ -284,7 +293,8 @@ class TryCommand final : public Command {
   ComposeOptions compose_;
   api::Api api_;
   std::string protocol_ = "http", readers_ = "any", save_;
-  std::string path_;  ///< of the saved gate
+  std::string path_;                    ///< of the saved gate
+  std::vector<std::string> variables_;  ///< in which the saved gate expects the values of headers
   api::Hints hints_;
   std::optional<int> shrink_seconds_;
   LimitOptions limits_;

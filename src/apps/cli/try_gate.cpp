@@ -1,11 +1,15 @@
 // Tested by tests/simulator/api/try_test.py.
 #include "src/apps/cli/try_gate.hpp"
 
+#include <algorithm>
+#include <cctype>
 #include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 
 #include "checker/support/number_text.hpp"
+#include "src/support/text/request_text.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/testing/search/file_text.hpp"
 
@@ -36,9 +40,12 @@ std::string gate_text(const TriedGate& gate, const api::Api& api) {
   subject["api"] = json_of(api);
   subject["keeps"] = gate.keeps;
   if (!gate.liveness.empty()) subject["settings"]["liveness"] = gate.liveness;
+  subject["settings"]["warm-up"] = std::to_string(gate.warm_up.count()) + "s";
   if (gate.operations) subject["settings"]["ops"] = *gate.operations;
+  const bool has_swarm = gate.faults.find("swarm") != std::string::npos;
+  if (gate.operations && has_swarm) subject["settings"]["on-demand"] = "yes";  // otherwise `ops` would keep requests from following rounds
   // This omits most calibration runs. Both values are safe for any store.
-  if (gate.operations && gate.faults.find("swarm") != std::string::npos) subject["calibration"] = "slowest=10ms,empty=no";
+  if (gate.operations && has_swarm) subject["calibration"] = "slowest=10ms,empty=no";
   OrderedJson faults{{kWithoutFaults, "none"}};
   if (gate.faults != "none") faults[kWithFaults] = gate.faults;
   const OrderedJson file{{"clio_gate", 1},
@@ -47,6 +54,22 @@ std::string gate_text(const TriedGate& gate, const api::Api& api) {
                          {"faults", faults},
                          {"subjects", OrderedJson::array({subject})}};
   return file.dump(2) + "\n";
+}
+
+std::vector<std::string> move_secrets_to_environment(std::vector<std::string>& headers) {
+  std::vector<std::string> variables;
+  for (std::string& header : headers) {
+    std::string stem = "CLIO_HEADER_";
+    for (const unsigned char c : header.substr(0, header.find(':')))
+      stem += std::isalnum(c) != 0 ? static_cast<char>(std::toupper(c)) : '_';
+    header = header_with_secrets_replaced(header, [&](const std::string& secret) {
+      std::string name = stem;
+      for (int number = 2; std::ranges::count(variables, name) > 0; ++number) name = stem + "_" + std::to_string(number);
+      setenv(name.c_str(), secret.c_str(), 1);
+      return std::string(kVariablePlaceholder) + variables.emplace_back(name) + "}";
+    });
+  }
+  return variables;
 }
 
 std::string save_gate(const std::string& text, const std::string& path) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -22,9 +23,13 @@ struct TriedGate {
   std::vector<std::string> keeps;
   std::int64_t seeds = 16;
   std::optional<std::size_t> operations;  ///< of each run; if it is set, the calibration is shorter too
+  std::chrono::seconds warm_up{0};
 };
 
 [[nodiscard]] std::string gate_text(const TriedGate& gate, const api::Api& api);
+
+/// Replaces the secrets in the headers by {env.NAME}, and sets these variables in this process. Returns their names.
+[[nodiscard]] std::vector<std::string> move_secrets_to_environment(std::vector<std::string>& headers);
 
 /// Writes `text` to `path`, and returns the file's name. If `path` is empty, tries clio-try.json, clio-try-2.json and so on. An existing
 /// file is never overwritten, but is reused if it has the same content. Throws UsageError.

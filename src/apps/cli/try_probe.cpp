@@ -3,7 +3,9 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "src/apps/cli/asked_run.hpp"
+#include "src/apps/cli/work_progress.hpp"
 #include "src/simulator/runtime/stop_on_signal.hpp"
+#include "src/simulator/servers/run_secrets.hpp"
 #include "src/simulator/servers/system_run.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/support/text/words.hpp"
@@ -11,8 +13,6 @@
 
 namespace clio {
 namespace {
-
-using namespace std::chrono_literals;
 
 /// Returns the test without its faults. Throws UsageError or WrongMember, which name the option that is wrong.
 TestDescription validated_test(const TriedGate& gate, const api::Api& api) {
@@ -45,31 +45,36 @@ std::vector<api::Api> with_each_line_ending(const api::Api& api) {
   return {api, with_crlf};
 }
 
-/// A run should take at most about 15 seconds. The steps are coarse, so that a store usually gets the same gate each time.
-std::optional<std::size_t> affordable_operations(std::chrono::duration<double> time_of_request) {
-  if (time_of_request < 12ms) return std::nullopt;
-  return time_of_request < 40ms ? 300 : 100;
+/// A run should take at most about 15 seconds. A unit of work takes about 20 microseconds on an idle machine.
+std::optional<std::size_t> affordable_operations(std::uint64_t work_of_request) {
+  if (work_of_request < 600) return std::nullopt;
+  return work_of_request < 2000 ? 300 : 100;
 }
 
 }  // namespace
 
-std::optional<Probed> probe_store(const TriedGate& gate, const api::Api& api, const api::Hints& hints) try {
+std::optional<Probed> probe_store(const TriedGate& gate, const api::Api& api, const api::Hints& hints, Console& console) try {
   const StopOnSignal stop;
   const TestDescription test = validated_test(gate, api);
+  const Secrets secrets = secrets_of(test.servers());
+  WorkProgress progress(console);
+  const auto show = [&](const std::string& step) {
+    progress.show([&](double) { return "probing the store's responses: " + printable(step); });
+  };
   std::string question;
   for (const api::Api& candidate : with_each_line_ending(api)) {
     SystemRun run{.servers = test.servers(), .runtime = test.runtime};
     run.servers.api = json_of(candidate).dump();
-    const Result<CommandBesideServers, std::string> ended = run_client_once(test.scenario, run, probe_arguments(test, hints));
+    const Result<CommandBesideServers, std::string> ended = run_client_once(test.scenario, run, probe_arguments(test, hints), show);
     if (StopOnSignal::asked()) return std::nullopt;
-    const CommandBesideServers probe = usable(ended);
+    if (!ended) throw UsageError(secrets.hidden_in(ended.error()));
+    const CommandBesideServers& probe = *ended;
     if (probe.output.empty()) throw UsageError("could not probe the store's responses; check --addresses");
     const nlohmann::ordered_json outcome = parsed(probe.output);
     if (outcome.contains("api")) {
-      Probed probed{.api = api::api_in(Members(outcome["api"], "api")), .operations = {}};
-      // In real time, the probe mostly sleeps.
-      if (test.simulated()) probed.operations = affordable_operations(probe.took / outcome["requests"].get<double>());
-      return probed;
+      return Probed{.api = api::api_in(Members(outcome["api"], "api")),
+                    .operations = affordable_operations(probe.work / outcome["requests"].get<std::uint64_t>()),
+                    .warm_up = std::chrono::ceil<std::chrono::seconds>(std::chrono::milliseconds(outcome["formed_after_ms"]))};
     }
     if (!question.empty() && outcome["has_read_back"] == false) break;
     question = outcome["question"];
@@ -77,7 +82,7 @@ std::optional<Probed> probe_store(const TriedGate& gate, const api::Api& api, co
     if (outcome["has_read_back"] == true) break;
     question += "\nthe servers' logs are in " + probe.logs;
   }
-  throw UsageError(printable_text(question));
+  throw UsageError(printable_text(secrets.hidden_in(question)));
 } catch (const WrongMember& wrong) {
   throw UsageError(wrong.message);
 } catch (const nlohmann::json::type_error&) {

@@ -5,13 +5,9 @@
 
 #include "src/simulator/api/pattern.hpp"
 #include "src/simulator/api/request.hpp"
+#include "src/support/text/request_text.hpp"
 
 namespace clio::api {
-namespace {
-
-constexpr std::int64_t kTimeoutMsMax = 60'000;
-
-}  // namespace
 
 std::string_view name_of(Protocol protocol) {
   return std::array{"http", "lines", "resp", "command"}.at(static_cast<std::size_t>(protocol));
@@ -34,9 +30,8 @@ void expect_valid(const Api& api, Rules rules, const std::function<std::string(c
     if (const auto expectation = text.empty() ? std::nullopt : lack_of_template(api, kind)) expected(spelt(name), text, *expectation);
   }
   for (const std::string& header : api.headers) {
-    const bool is_header = header.find(':') != std::string::npos && header.find_first_of("\r\n") == std::string::npos;
     if (api.protocol != Protocol::http) throw WrongMember{spelt("headers") + " is only allowed with the protocol \"http\""};
-    if (!is_header) expected(spelt("headers"), header, "one line such as \"Accept: application/json\"");
+    if (!is_header(header)) throw WrongMember{spelt("headers") + " must be one line such as \"Accept: application/json\""};
   }
   if (api.reads == Readers::primary && !chooses_node(api))
     throw WrongMember{spelt("reads") + " is \"primary\", so each command must name one node, with {address} or {port}"};
@@ -58,7 +53,7 @@ Api api_in(Members members, Rules rules) {
           .cas = members.text("cas"),
           .headers = members.texts("headers"),
           .addresses = members.text("addresses")};
-  api.timeout = std::chrono::milliseconds(members.number("timeout_ms", 1, kTimeoutMsMax, api.timeout.count()));
+  api.timeout = std::chrono::milliseconds(members.number("timeout_ms", 1, kTimeoutMax.count(), api.timeout.count()));
   for (const Meaning meaning : kMeanings) api.rules[meaning] = members.texts(name_of(meaning));
   api.reads = members.choice("reads", kReaders, std::optional(Readers::any));
   members.nothing_else();

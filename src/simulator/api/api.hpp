@@ -42,6 +42,8 @@ inline constexpr std::array kMeanings{Meaning::acknowledged, Meaning::value,    
                                       Meaning::mismatch,     Meaning::rejected, Meaning::unknown};
 [[nodiscard]] std::string name_of(Meaning meaning);
 
+inline constexpr std::chrono::milliseconds kTimeoutMax{60'000};
+
 /// How the built-in client talks to a key-value store (docs/try.md).
 struct Api {
   Protocol protocol = Protocol::http;

@@ -122,16 +122,9 @@ class BuiltInClient {
     }
     if (!found.unmatched.empty()) answer["unmatched"] = found.unmatched;
     if (!found.changed_field.empty()) answer["changed_field"] = shortened(found.changed_field, kQuotedMax);
-    if (const std::string name = name_of_node(node); response.has_arrived() && chooses_node(api_) && !name.empty()) answer["node"] = name;
+    if (const std::string name = name_of_node(api_, {addresses_, node}); response.has_arrived() && chooses_node(api_) && !name.empty())
+      answer["node"] = name;
     return answer;
-  }
-
-  /// The nodes of roles have host names. Returns "" if the address does not say which node it belongs to.
-  [[nodiscard]] std::string name_of_node(std::size_t node) const {
-    std::string host = addresses_[node].substr(0, addresses_[node].rfind(':'));
-    const bool is_name = host != "localhost" && !host.starts_with('[') && host.find_first_not_of("0123456789.") != std::string::npos;
-    if (is_name) return host;
-    return api_.addresses.empty() ? "n" + std::to_string(node) : "";
   }
 
   const Api& api_;

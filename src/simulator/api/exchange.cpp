@@ -11,6 +11,8 @@
 
 #include "adapters/systems/timed_socket.hpp"
 #include "src/simulator/runtime/client_process.hpp"
+#include "src/support/text/request_text.hpp"
+#include "src/support/text/secrets.hpp"
 
 namespace clio::api {
 namespace {
@@ -98,8 +100,14 @@ Response send_request(const Api& api, const Request& request, const Target& targ
                       const Silence& silence) {
   const std::optional<std::string> sent = bytes_of(api, request, target);
   if (!sent) return {State::unsent, "the lines protocol does not support a key with a space or a control character"};
-  if (api.protocol == Protocol::command) return run_command(*sent, timeout);
-  return exchange(api.protocol, *sent, target.address(), timeout, silence);
+  Response response =
+      api.protocol == Protocol::command ? run_command(*sent, timeout) : exchange(api.protocol, *sent, target.address(), timeout, silence);
+  // A response may repeat the value of a variable, and may become a rule in a saved gate.
+  Secrets variables;
+  for (const auto& [name, value] : variables_in(template_for(api, request.kind) + joined(api.headers, "")))
+    variables.add_value(value.value_or(""));
+  for (std::string* text : {&response.text, &response.without_errors}) *text = variables.hidden_in(std::move(*text));
+  return response;
 }
 
 }  // namespace clio::api

@@ -17,6 +17,7 @@
 #include "src/simulator/api/questions.hpp"
 #include "src/simulator/api/resemblance.hpp"
 #include "src/simulator/api/rules.hpp"
+#include "src/simulator/run/coverage.hpp"
 #include "src/support/text/regex.hpp"
 
 namespace clio::api {
@@ -64,6 +65,7 @@ class Learner {
     if (!questions.empty()) throw Question{joined(questions, "\n\nAlso, ")};
     constexpr int kRequestsOfPrimaryRead = 3;
     if (api_.reads == Readers::primary) api_.timeout *= kRequestsOfPrimaryRead;
+    api_.timeout = std::min(api_.timeout, kTimeoutMax);
     return api_;
   }
 
@@ -198,12 +200,12 @@ class Learner {
       by_worst_effect[worst->effect].push_back(shape);
     }
     if (by_worst_effect.empty()) {
-      throw Question{std::string("no response to ") + subject + " looks like a success:" +
-                     (shapes.empty() ? last_responses(all_, meaning == Meaning::swapped ? Kind::cas : Kind::write)
-                                     : quotation(with_effect.empty() ? shapes : with_effect)) +
-                     (with_effect.empty()
-                          ? "\nCheck the request template. Clio needs a response that acknowledges the update."
-                          : "\nIf the store guarantees that the update has taken effect, pass " + option(meaning, with_effect.front()))};
+      throw Question{
+          std::string("no response to ") + subject + " looks like a success:" +
+          (with_effect.empty() ? last_responses(all_, meaning == Meaning::swapped ? Kind::cas : Kind::write) : quotation(with_effect)) +
+          (with_effect.empty()
+               ? "\nCheck the request template. Clio needs a response that acknowledges the update."
+               : "\nIf the store guarantees that the update has taken effect, pass " + option(meaning, with_effect.front()))};
     }
     // If all updates take effect late, the store acknowledges them early.
     return with_ambiguity_noted(meaning, subject, by_worst_effect.rbegin()->second,
@@ -311,6 +313,12 @@ class Learner {
     const auto sample = std::ranges::find_if(shape.seen, is_evidence);
     if (sample == shape.seen.end()) return;
     const Interpretation found = rules.interpret((*sample)->request, (*sample)->response);
+    const auto has_same_node = [&](const Observation* one) { return one->node == (*sample)->node; };
+    if (found.changed_field == run::kLikeMissing && std::ranges::any_of(with_meaning(Kind::read, Meaning::value), has_same_node)) {
+      throw Question{"a read of a key that had been written returned a response that may mean that the key is missing:" +
+                     quotation({shape}) + "\nIf it does, pass " + options_with(Meaning::missing, shape) +
+                     "\nIf it guarantees nothing, pass " + option(Meaning::unknown, shape)};
+    }
     if (found.resembled != Meaning::acknowledged && found.resembled != Meaning::value) return;
     const Meaning meaning = *found.resembled;
     const Effect worst = std::ranges::min(shape.seen, {}, &Observation::effect)->effect;
@@ -356,7 +364,12 @@ class Learner {
             "\nThe store may have corrupted a value. If the response has another meaning, pass it as --missing or --unknown."};
       }
       expect_no_success(shape, rules);
-      if (patterns.size() < kRejectionsMax) patterns.insert(shape.text());
+      const Observation& sample = *shape.seen.front();
+      if (rules.may_be_success(shape.kind, masked(sample.response.text, sample.request.key), sample.response)) {
+        if (sample.phase == Phase::main) api_.rules[Meaning::unknown].push_back(shape.text());  // the user's own rules have left it out
+      } else if (patterns.size() < kRejectionsMax) {
+        patterns.insert(shape.text());
+      }
     }
     api_.rules[Meaning::rejected].assign(patterns.begin(), patterns.end());
   }

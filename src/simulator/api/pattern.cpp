@@ -10,6 +10,7 @@
 #include <set>
 
 #include "src/simulator/api/request.hpp"
+#include "src/support/text/regex.hpp"
 
 namespace clio::api {
 namespace {
@@ -61,6 +62,14 @@ std::string last_word_of(const std::string& name) {
     if (std::isupper(static_cast<unsigned char>(name[i])) != 0 && std::islower(static_cast<unsigned char>(name[i - 1])) != 0) begin = i;
   }
   return boost::to_lower_copy(name.substr(begin));
+}
+
+/// Such a token may be constant during the probe, and change after a restart. A long number or word may also be a status code.
+bool has_form_of_time_or_id(const std::string& text) {
+  constexpr std::size_t kLengthMax = 200;
+  static const Regex kForms(R"(^(1[5-9]\d{8}(\d{3}){0,3}([.-]\d+)?|\d{4}-\d\d-\d\d.*|.*\d:\d\d.*|(\d+\.){3}\d+|)"  // times and addresses
+                            R"([[:xdigit:]]{8}(-[[:xdigit:]]+){4}|(?!0{4})[[:xdigit:]]{16,})$)");                  // UUIDs and hashes
+  return text.size() > kLengthMax || !kForms.matches_in(text).empty();
 }
 
 bool fits(const Token& wanted, const Token& found, std::int64_t written) {
@@ -152,7 +161,7 @@ bool is_node_name(const Tokens& tokens, std::size_t place) {
 }
 
 bool is_status_code(const Tokens& tokens, std::size_t place) {
-  if (!tokens[place].has_digit()) return false;
+  if (!tokens[place].has_digit() || tokens[place].text.find(':') != std::string::npos) return false;
   const std::string field = field_of(tokens, place);
   for (std::size_t i = place; i > 0 && tokens[i - 1].text != field; --i) {
     if (tokens[i - 1].has_digit()) return false;
@@ -173,10 +182,9 @@ std::string usual_wildcard(const Tokens& tokens, std::size_t place) {
   static const std::set<std::string> kMeasures{"at", "duration", "elapsed", "latency", "ms", "partition", "shard", "took", "uptime"};
   static const std::set<std::string> kNodes{"addr", "address", "by",   "coordinator", "from",    "host",  "leader",
                                             "node", "owner",   "port", "primary",     "replica", "server"};
-  constexpr std::size_t kLongToken = 8, kLongInteger = 10;  // a time in seconds has ten digits; a shorter integer may be a code
+  constexpr std::size_t kDurationLengthMax = 7;
   const Token& token = tokens[place];
-  const bool is_integer = std::ranges::all_of(token.text, is_digit);
-  if (!token.has_digit() || (is_integer && is_status_code(tokens, place))) return "";
+  if (!token.has_digit() || is_status_code(tokens, place)) return "";
   const std::string field = field_of(tokens, place), word = last_word_of(field);
   const auto begins_flag = [&](const std::string& verb) {
     return boost::iequals(field, verb + word) || boost::iequals(field, verb + "_" + word);
@@ -184,10 +192,9 @@ std::string usual_wildcard(const Tokens& tokens, std::size_t place) {
   if (begins_flag("is") || begins_flag("has")) return "";
   if (kNodes.contains(word) || (word == "id" && field.size() > 2)) return "{word}";  // ids of nodes may begin with 0
   // A counter or a time of 0 often marks a rejection, so {number} does not match it.
-  const bool is_duration = is_time(tokens, place) && token.text != "0" && token.text.size() < kLongToken;
+  const bool is_duration = is_time(tokens, place) && token.text != "0" && token.text.size() <= kDurationLengthMax;
   if (kMeasures.contains(word) || is_duration) return "{numeric}";
-  const bool is_long = token.text.size() >= (is_integer ? kLongInteger : kLongToken);
-  if (token.text == "0" || !(kCounters.contains(word) || is_time(tokens, place) || is_long)) return "";
+  if (token.text == "0" || !(kCounters.contains(word) || is_time(tokens, place) || has_form_of_time_or_id(token.text))) return "";
   return token.is_positive_number() ? "{number}" : "{numeric}";
 }
 

@@ -6,10 +6,12 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <ostream>
 #include <thread>
 
 #include "src/simulator/api/exchange.hpp"
 #include "src/simulator/api/resemblance.hpp"
+#include "src/support/text/regex.hpp"
 
 namespace clio::api {
 namespace {
@@ -44,15 +46,20 @@ class Probe {
  public:
   Probe(const Api& api, const std::vector<std::string>& addresses) : api_(api), addresses_(addresses) {}
 
-  std::vector<Observation> run(std::chrono::milliseconds warm_up) {
-    if (!warms_up(warm_up)) return std::move(seen_);
-    std::this_thread::sleep_for(3s);  // the last nodes may still be joining
+  Samples run(std::chrono::milliseconds warm_up, std::ostream& progress) {
+    const Clock::time_point begin = Clock::now();
+    progress << "waiting for the cluster to form" << std::endl;
+    if (!warms_up(warm_up)) return {std::move(seen_)};
+    const auto formed_after = std::chrono::ceil<std::chrono::milliseconds>(await_last_nodes() - begin);
     context_.phase = Phase::main;
     silence_ = std::max(50ms, 3 * longest_gap_);
     const std::size_t keys = std::max<std::size_t>(8, 3 * addresses_.size());
-    for (std::size_t key = 0; key < keys; ++key) try_key(key % addresses_.size(), key < addresses_.size() ? 5 : 2);
+    for (std::size_t key = 0; key < keys; ++key) {
+      progress << "key " << key + 1 << " of " << keys << std::endl;
+      try_key(key % addresses_.size(), key < addresses_.size() ? 5 : 2);
+    }
     if (api_.protocol == Protocol::command) try_without_server();
-    return std::move(seen_);
+    return {std::move(seen_), formed_after};
   }
 
  private:
@@ -63,10 +70,46 @@ class Probe {
     int successes = 0;
     for (std::size_t turn = 0; successes < 2 && (Clock::now() < end || turn < 2 * addresses_.size()); ++turn) {
       if (turn % addresses_.size() == 0) begin_key();
-      if (update(Kind::write, turn % addresses_.size())) ++successes;
+      const std::size_t place = seen_.size();
+      const bool has_effect = update(Kind::write, turn % addresses_.size());
+      // The store may only be slow. In the first turn, it may still be electing a leader.
+      const bool has_timed_out = seen_[place].took >= timeout_ && (has_effect || turn >= addresses_.size());
+      if (has_timed_out && timeout_ < kLongestTimeout) {
+        timeout_ *= 3;
+      } else if (has_effect) {
+        ++successes;
+        writer_ = turn % addresses_.size();
+        if (successes == 2) timeout_ = std::clamp(2 * seen_[place].took, kTimeout, timeout_);
+      }
       std::this_thread::sleep_for(100ms);
     }
     return successes == 2;
+  }
+
+  /// Waits until no node misses a new write, and returns the time of that write. A store may also be broken, or have slow replicas, so the
+  /// wait is limited.
+  Clock::time_point await_last_nodes() {
+    const Clock::time_point first = Clock::now() + 3s;
+    for (const auto delay : {0s, 3s, 7s, 12s}) {
+      std::this_thread::sleep_until(first + delay);
+      const Clock::time_point now = Clock::now();
+      if (addresses_.size() == 1 || !some_node_misses_write()) return now;
+    }
+    return first;
+  }
+
+  bool some_node_misses_write() {
+    begin_key();
+    const std::string missing = ask({Kind::read, key_}, writer_).text;
+    if (!update(Kind::write, writer_)) return false;
+    std::this_thread::sleep_for(500ms);
+    const auto outline = [](const std::string& text) { return Regex("[0-9]+").replaced_in(text, "0"); };
+    for (std::size_t node = 0; node < addresses_.size(); ++node) {
+      const Response response = ask({Kind::read, key_}, node);
+      const bool has_value = std::ranges::any_of(masked(response.text, key_), &Token::is_value);
+      if (!has_value && response.has_arrived() && outline(response.text) == outline(missing)) return true;
+    }
+    return false;
   }
 
   /// Version numbers need several overwrites to show that they vary. Followers get overwrites too, if another node has taken the insert.
@@ -97,6 +140,7 @@ class Probe {
       if (!can_be_redirected) continue;
       Observation& one = seen_.emplace_back(context_);
       one.request = request;
+      one.node_name = closed.address();
       one.response = send_request(api_, request, {nowhere}, kTimeout, {});
     }
   }
@@ -158,15 +202,17 @@ class Probe {
     };
     Observation& one = seen_.emplace_back(context_);
     one.request = request, one.node = node;
+    one.node_name = name_of_node(api_, {addresses_, node});
+    if (one.node_name.empty()) one.node_name = addresses_[node];
     one.request.id = seen_.size();
     one.request.client = 1 + keys_ % kClients;  // a response that repeats the id must show that it varies
-    one.response = send_request(api_, one.request, {addresses_, node}, kTimeout, silence);
+    one.response = send_request(api_, one.request, {addresses_, node}, timeout_, silence);
     one.took = std::chrono::ceil<std::chrono::milliseconds>(last_bytes.value_or(Clock::now()) - begin);
-    timeouts = one.took >= kTimeout && context_.phase == Phase::main ? timeouts + 1 : 0;
+    timeouts = one.took >= timeout_ && context_.phase == Phase::main ? timeouts + 1 : 0;
     return one.response;
   }
 
-  static constexpr std::chrono::milliseconds kTimeout = 3s;
+  static constexpr std::chrono::milliseconds kTimeout = 3s, kLongestTimeout = 27s;
   static constexpr std::int64_t kClients = 8;
 
   const Api& api_;
@@ -175,6 +221,8 @@ class Probe {
   Observation context_;  ///< what is known about `key_`
   std::string key_;
   std::int64_t keys_ = 0, values_ = 0;
+  std::size_t writer_ = 0;  ///< the node that accepted the last write of the warm-up
+  std::chrono::milliseconds timeout_ = kTimeout;
   std::map<std::pair<std::size_t, Kind>, int> timeouts_;
   std::chrono::milliseconds silence_ = 500ms;  ///< ends a response of the protocol `lines`
   std::chrono::milliseconds longest_gap_{0};   ///< within such a response
@@ -182,8 +230,8 @@ class Probe {
 
 }  // namespace
 
-std::vector<Observation> probe(const Api& api, const std::vector<std::string>& addresses, std::chrono::milliseconds warm_up) {
-  return Probe(api, addresses).run(warm_up);
+Samples probe(const Api& api, const std::vector<std::string>& addresses, std::chrono::milliseconds warm_up, std::ostream& progress) {
+  return Probe(api, addresses).run(warm_up, progress);
 }
 
 }  // namespace clio::api

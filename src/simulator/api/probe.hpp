@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <iosfwd>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,7 @@ struct Observation {
 
   Request request;
   std::size_t node = 0;
+  std::string node_name = {};  ///< as in reports, or else the node's address
   Response response = {};
   std::chrono::milliseconds took{0};  ///< the time until the last byte of the response arrived
   Phase phase = Phase::warm_up;
@@ -26,9 +28,15 @@ struct Observation {
   Effect effect = Effect::none;  ///< for an update: whether its value became readable at once, late or never
 };
 
+struct Samples {
+  std::vector<Observation> observations;
+  std::chrono::milliseconds formed_after{0};  ///< how long the cluster took to form, at most
+};
+
 /// Collects sample responses: writes unique values to a healthy cluster and reads them back from every node. It begins with a warm-up,
 /// which lasts until two writes have been read back. If the warm-up does not succeed within the time `warm_up`, the function gives up and
-/// returns the warm-up's observations.
-[[nodiscard]] std::vector<Observation> probe(const Api& api, const std::vector<std::string>& addresses, std::chrono::milliseconds warm_up);
+/// returns the warm-up's observations. It writes a line to `progress` for each step.
+[[nodiscard]] Samples probe(const Api& api, const std::vector<std::string>& addresses, std::chrono::milliseconds warm_up,
+                            std::ostream& progress);
 
 }  // namespace clio::api

@@ -117,7 +117,7 @@ std::string options_for_errors(Protocol protocol, const Tokens& pattern, const O
 
 std::string quotation(const Observations& seen, const std::string& text) {
   std::set<std::string> nodes;
-  for (const Observation* one : seen) nodes.insert("n" + std::to_string(one->node));
+  for (const Observation* one : seen) nodes.insert(one->node_name);
   return "\n  " + joined(nodes, ", ") + ": " + (text.empty() ? "(an empty line)" : text);
 }
 

@@ -11,6 +11,7 @@
 #include "adapters/json/shallow_json.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/support/text/replace_all.hpp"
+#include "src/support/text/request_text.hpp"
 
 namespace clio::api {
 namespace {
@@ -19,25 +20,12 @@ using Escape = std::string (*)(const std::string&);
 
 std::string unescaped(const std::string& text) { return text; }
 
-/// RFC 3986, section 2.3, lists the characters that need no encoding.
-std::string percent_encoded(const std::string& text) {
-  std::string encoded;
-  for (const unsigned char c : text) {
-    if (std::isalnum(c) != 0 || c == '-' || c == '.' || c == '_' || c == '~') {
-      encoded += static_cast<char>(c);
-    } else {
-      encoded += {'%', "0123456789ABCDEF"[c / 16], "0123456789ABCDEF"[c % 16]};
-    }
-  }
-  return encoded;
-}
-
 std::string json_escaped(const std::string& text) {
   const std::string quoted = nlohmann::json(text).dump();
   return quoted.substr(1, quoted.size() - 2);
 }
 
-using Placeholders = std::map<std::string_view, std::string>;
+using Placeholders = std::map<std::string, std::string, std::less<>>;
 
 Placeholders placeholders_of(const Request& request) {
   const std::string value = std::to_string(kValueBase + request.value), expected = std::to_string(kValueBase + request.expected);
@@ -54,7 +42,8 @@ Placeholders placeholders_of(const Request& request) {
 
 /// `escape` gets the text so far and the text to insert. Inserted text is not searched for placeholders again.
 template <class EscapeAfter>
-std::string filled_with(std::string_view text, const Placeholders& values, const EscapeAfter& escape) {
+std::string filled_with(std::string_view text, Placeholders values, const EscapeAfter& escape) {
+  for (const auto& [name, value] : variables_in(text)) values[std::string(kVariablePlaceholder) + name + "}"] = value.value_or("0");
   std::string result;
   while (!text.empty()) {
     const auto found = values.find(text.substr(0, text.find('}') + 1));
@@ -104,7 +93,8 @@ struct HttpTemplate {
   }
 
   [[nodiscard]] bool has_json() const {
-    const bool begins_with_placeholder = body.starts_with("{key") || body.starts_with("{value") || body.starts_with("{expected");
+    const bool begins_with_placeholder =
+        body.starts_with("{key") || body.starts_with("{value") || body.starts_with("{expected") || body.starts_with(kVariablePlaceholder);
     return !begins_with_placeholder && body.find_first_of("{[\"") == 0;
   }
   [[nodiscard]] bool has_form() const { return !has_json() && body.find('=') != std::string::npos && body.find(' ') == std::string::npos; }
@@ -131,7 +121,12 @@ std::string http_request(const Api& api, const Request& request, const std::stri
                                 : parts.has_form() ? "application/x-www-form-urlencoded"
                                                    : "text/plain");
   if (!body.empty() || parts.method != "GET") add_default("Content-Length", std::to_string(body.size()));
-  for (const std::string& header : api.headers) head += filled(header, request, percent_encoded) + "\r\n";
+  Placeholders encoded = placeholders_of(request);
+  for (auto& [name, value] : encoded) value = percent_encoded(value);
+  const auto as_one_line = [](const std::string&, const std::string& inserted) {
+    return inserted.substr(0, inserted.find_first_of("\r\n"));
+  };
+  for (const std::string& header : api.headers) head += filled_with(header, encoded, as_one_line) + "\r\n";
   return head + "\r\n" + body;
 }
 
@@ -159,6 +154,14 @@ std::optional<std::string> line_request(const Api& api, const Request& request) 
 }
 
 }  // namespace
+
+/// The nodes of roles have host names.
+std::string name_of_node(const Api& api, const Target& target) {
+  std::string host = target.address().substr(0, target.address().rfind(':'));
+  const bool is_name = host != "localhost" && !host.starts_with('[') && host.find_first_not_of("0123456789.") != std::string::npos;
+  if (is_name) return host;
+  return api.addresses.empty() ? "n" + std::to_string(target.node) : "";
+}
 
 std::string base64_of(std::string_view bytes) {
   namespace base64 = boost::beast::detail::base64;

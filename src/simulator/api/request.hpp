@@ -32,6 +32,8 @@ struct Target {
   [[nodiscard]] const std::string& address() const { return addresses[node]; }
 };
 
+/// Returns the node's name as in reports, or "" if its address does not say which node it belongs to.
+[[nodiscard]] std::string name_of_node(const Api& api, const Target& target);
 [[nodiscard]] std::string base64_of(std::string_view bytes);
 [[nodiscard]] const std::string& template_for(const Api& api, Kind kind);
 /// Returns nullopt if the request template for `kind` is valid. Otherwise returns what was expected, such as "a template with {key}".

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "src/simulator/api/response.hpp"
+#include "src/support/text/regex.hpp"
 
 namespace clio::api {
 namespace {
@@ -157,6 +158,17 @@ bool resembles_acknowledgement(Protocol protocol, const Tokens& rule, const Toke
 
 bool resembles_value(Protocol protocol, const Tokens& response) {
   return std::ranges::any_of(response, &Token::is_value) && !declares_error(protocol, response);
+}
+
+bool resembles_missing(Protocol protocol, const Tokens& rule, const Tokens& response) {
+  static const Regex kOfCluster("leader|primary|master|quorum|majority|follower|peer|member|replica|cluster|route|host|ready|starting");
+  static const Regex kAbsence(
+      R"(not.?(found|exist|present|set)|n't exist|no.?(such|data|value|entry|key)|unknown.?key|\b(missing|absent|gone|deleted|nil)\b)");
+  const std::string text = boost::to_lower_copy(text_of(response)), status = lower_text_at(response, 0);
+  if (!kOfCluster.matches_in(text).empty()) return false;
+  if (protocol != Protocol::http) return !kAbsence.matches_in(text).empty();
+  const bool has_status_of_rule = status != "200" && !status.starts_with('5') && has_same_status(protocol, rule, response);
+  return has_status_of_rule || status == "204" || status == "404" || status == "410" || !kAbsence.matches_in(text).empty();
 }
 
 bool has_damaged_value(Protocol protocol, const Tokens& rule, const Tokens& response) {

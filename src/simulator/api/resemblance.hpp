@@ -17,6 +17,8 @@ namespace clio::api {
 [[nodiscard]] bool resembles_acknowledgement(Protocol protocol, const Tokens& rule, const Tokens& response);
 /// True if the response to a read contains a value that a client may have written, and is not an error.
 [[nodiscard]] bool resembles_value(Protocol protocol, const Tokens& response);
+/// True if the response to a read may say that the key has no value, as the `rule` for missing keys does, but in other words.
+[[nodiscard]] bool resembles_missing(Protocol protocol, const Tokens& rule, const Tokens& response);
 /// True if the response fits the rule for values, except that the value is empty, null, or a text that no client wrote.
 [[nodiscard]] bool has_damaged_value(Protocol protocol, const Tokens& rule, const Tokens& response);
 

@@ -40,7 +40,8 @@ Interpretation RuleSet::interpret(const Request& request, const Response& respon
   const Tokens tokens = masked(response.text, request.key);
   for (const auto& [meaning, pattern] : of_kind(request.kind)) {
     const bool is_update = meaning == Meaning::acknowledged || meaning == Meaning::swapped;
-    if (const auto value = match(pattern, tokens, is_update ? request.value : 0)) return {meaning, *value};
+    const std::optional<std::int64_t> value = match(pattern, tokens, is_update ? request.value : 0);
+    if (value && (meaning != Meaning::rejected || !may_be_success(request.kind, tokens, response))) return {meaning, *value};
   }
   // A program that has printed a value may also have logged a warning.
   for (const auto& [meaning, pattern] : of_kind(request.kind)) {
@@ -48,6 +49,12 @@ Interpretation RuleSet::interpret(const Request& request, const Response& respon
     if (const auto value = match(pattern, masked(response.without_errors, request.key))) return {meaning, *value};
   }
   return of_unmatched(request.kind, tokens, response);
+}
+
+/// Only a rule for `unknown` can set a success aside, because the user has written that rule.
+bool RuleSet::may_be_success(Kind kind, const Tokens& tokens, const Response& response) const {
+  const Interpretation found = of_unmatched(kind, tokens, response);
+  return found.resembled == Meaning::acknowledged || (found.resembled == Meaning::value && found.changed_field != run::kOtherValue);
 }
 
 Interpretation RuleSet::of_unmatched(Kind kind, const Tokens& tokens, const Response& response) const {
@@ -69,8 +76,9 @@ Interpretation RuleSet::of_unmatched(Kind kind, const Tokens& tokens, const Resp
     if (std::optional<Interpretation> near = as_near_match(rule, tokens, may_be_cut)) return *std::move(near);
   }
   const std::optional<Meaning> resembled = truncations == 0 ? success_resembled_by(kind, tokens) : std::nullopt;
-  if (!resembled && is_error(kind, tokens)) return {};
-  return {.unmatched = suggested_rule(tokens), .changed_field = resembled ? run::kLikeSuccess : "", .resembled = resembled};
+  if (!resembled) return {.unmatched = looks_like_error(protocol_, tokens) ? "" : suggested_rule(tokens)};
+  const char* const doubt = resembled == Meaning::missing ? run::kLikeMissing : run::kLikeSuccess;
+  return {.unmatched = suggested_rule(tokens), .changed_field = doubt, .resembled = resembled};
 }
 
 /// Returns nullopt unless only numbers or node names differ from the rule.
@@ -80,7 +88,10 @@ std::optional<Interpretation> RuleSet::as_near_match(const Rule& rule, const Tok
   if (places.empty()) return std::nullopt;
   const auto is_value = [&](std::size_t place) { return rule.pattern[place].is_value(); };
   const auto is_code = [&](std::size_t place) { return !is_value(place) && is_error_code(tokens, place); };
-  if (std::ranges::any_of(places, is_code)) return Interpretation();
+  if (std::ranges::any_of(places, is_code)) {
+    const bool may_be_missing = rule.meaning == Meaning::missing && protocol_ == Protocol::http && !tokens.front().text.starts_with('2');
+    return may_be_missing ? std::nullopt : std::optional(Interpretation());
+  }
   const bool has_other_value = rule.meaning == Meaning::value && std::ranges::all_of(places, is_value);
   if (!has_other_value)
     return Interpretation{
@@ -90,23 +101,14 @@ std::optional<Interpretation> RuleSet::as_near_match(const Rule& rule, const Tok
   return Interpretation{.unmatched = literal, .changed_field = run::kOtherValue, .resembled = rule.meaning};
 }
 
-bool RuleSet::is_error(Kind kind, const Tokens& tokens) const {
-  // Another kind of 404 may also mean that the key is missing.
-  const auto has_status_of_missing = [&](const Rule& rule) {
-    return rule.meaning == Meaning::missing && has_same_status(protocol_, rule.pattern, tokens);
-  };
-  const bool is_like_missing =
-      protocol_ == Protocol::http && !tokens.front().text.starts_with('2') && std::ranges::any_of(of_kind(kind), has_status_of_missing);
-  return !is_like_missing && looks_like_error(protocol_, tokens);
-}
-
 /// A compare-and-set that finds another value often looks like a success, so its responses never count.
 std::optional<Meaning> RuleSet::success_resembled_by(Kind kind, const Tokens& tokens) const {
-  if (kind == Kind::read) return resembles_value(protocol_, tokens) ? std::optional(Meaning::value) : std::nullopt;
-  const auto is_resembled = [&](const Rule& rule) {
-    return rule.meaning == Meaning::acknowledged && resembles_acknowledgement(protocol_, rule.pattern, tokens);
-  };
-  return std::ranges::any_of(of_kind(kind), is_resembled) ? std::optional(Meaning::acknowledged) : std::nullopt;
+  if (kind == Kind::read && resembles_value(protocol_, tokens)) return Meaning::value;
+  for (const auto& [meaning, pattern] : of_kind(kind)) {
+    if (meaning == Meaning::acknowledged && resembles_acknowledgement(protocol_, pattern, tokens)) return meaning;
+    if (meaning == Meaning::missing && resembles_missing(protocol_, pattern, tokens)) return meaning;
+  }
+  return std::nullopt;
 }
 
 std::chrono::milliseconds RuleSet::silence_after(const Request& request, const Response& so_far) const {

@@ -45,7 +45,7 @@ void add_shapes(const Family& family, std::size_t first_place, const std::vector
       std::string wildcard = usual_wildcard(tokens, i);
       if (token.is_value() && (kind == Kind::read ? i != value_place : token.value != one->request.value))
         wildcard = token.text == "{value}" ? "{number}" : "{numeric}";
-      const bool is_code = token.is_positive_number() && is_status_code(tokens, i);
+      const bool is_code = is_status_code(tokens, i);
       if (token.has_digit() && wildcard.empty() && varies[i] && token.text != "0" && !is_code)
         wildcard = token.is_positive_number() ? "{number}" : "{numeric}";
       if ((token.has_digit() || is_node_name(tokens, i)) && std::ranges::count(varying_fields, field_of(tokens, i)) > 0)

@@ -189,9 +189,9 @@ std::optional<CatchingUp::Pass> CatchingUp::confirming_pass(run::Time now) {
 /// Reads the keys that are missing updates, with growing pauses. The pass at the timeout reads every key.
 std::optional<CatchingUp::Pass> CatchingUp::waiting_pass(run::Time now) {
   const run::Time first_at = ready_at_ + config_.settle;
-  const run::Time last_at = first_at + config_.liveness;
+  const run::Time last_at = first_at + config_.time_to_recover();
   if (pass_at_ >= last_at) return pass_after_timeout(now);
-  const run::Time longest_pause = config_.liveness / kPausesInLiveness;
+  const run::Time longest_pause = std::max(config_.liveness, std::min(now, last_at) - first_at) / kPausesInLiveness;
   const run::Time pause = std::max(kFirstPauseOfPasses, std::min(now - first_at, longest_pause));
   const run::Time at = std::max(now + 1, std::min(now + pause, last_at));
   const bool is_last = at >= last_at;

@@ -79,7 +79,7 @@ std::vector<std::string> involved_nodes(const ClientAnswerLine& answer, const ru
 }
 
 std::string after_healing(const run::Scenario& config) {
-  return " for " + milliseconds_text(config.liveness) + " after the faults had healed";
+  return " for " + milliseconds_text(config.time_to_recover()) + " after the faults had healed";
 }
 
 /// What has not happened within `liveness`.
@@ -238,6 +238,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
     if (config_.majority_serves && hooks_.cut_minority && !majority_) {
       const std::optional<run::NodeSet> minority = hooks_.cut_minority();
       if (!minority) return healing_.after(ClientSessions::kRetryAfter, [this] { heal(now_()); });
+      retries_since_ = now;
       majority_.emplace(sessions_, requests_, config_, *minority, PlannedUpdates(plan_).value_max);
       return runner_.go_on(now);
     }
@@ -248,7 +249,8 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
     closing_.begin(now + config_.settle, marks_final);
     // If nothing was answered although nothing was broken, the client does not reach the servers.
     awaits_recovery_ = marks_final && hooks_.recovered && (has_answered_ || config_.faults != run::Faults() || faults_end > 0);
-    if (awaits_recovery_) closing_.await_answers(now + config_.settle + config_.liveness);
+    if (awaits_recovery_) closing_.await_answers(now + config_.settle + config_.time_to_recover());
+    retries_since_ = now + config_.settle;
     catching_up_.begin(now);
     runner_.healed(now);
   }
@@ -310,7 +312,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
                           runner_.reading_finally() ? !ok && closing_.awaits_answer(place, key) : majority_ && service != Service::update;
                       EndedCall ended{invoked.call, answer.status, value_of_request(asked), contacts_[id].heard, now_() - began};
                       if (ok && asked.kind == Kind::cas && !answer.success) ended.call.operation = run::Operation::read;
-                      end_call(ended, invoked.place.has_value(), retries ? ClientSessions::kRetryAfter : 0);
+                      end_call(ended, invoked.place.has_value(), retries ? sessions_.retry_pause(now_() - retries_since_) : 0);
                     });
     });
   }
@@ -333,7 +335,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
   run::Plan plan_;
   std::deque<run::Call> demanded_;  ///< the calls on demand once more, at fixed addresses
   bool awaits_calls_ = config_.calls_on_demand();
-  run::Time rounds_end_ = 0;
+  run::Time rounds_end_ = 0, retries_since_ = 0;
   std::vector<std::size_t> begun_;  ///< how many planned calls, by session
   std::vector<run::Invoked>& invoked_;
   std::vector<run::Contacts>& contacts_;
@@ -362,17 +364,16 @@ void note_majority(const MajorityCalls& calls, const run::Scenario& config, Clie
   result.coverage.majority_served = {1, calls.served() ? 1U : 0U};
   if (!calls.stalled() || !result.unavailable.empty()) return;
   result.majority_stalled = true;
-  result.unavailable = "no update succeeded for " + milliseconds_text(config.liveness) + " while only " +
+  result.unavailable = "no update succeeded for " + milliseconds_text(config.time_to_recover()) + " while only " +
                        joined(calls.minority(), " and ", [&](run::Node node) { return node_name(node, config.roles); }) +
                        " stayed partitioned from the majority";
 }
 
-/// Warns of keys that may hold somebody's data. Returns how long the user gets to interrupt the run.
-run::Time warn_of_overwriting(const ClientSessions& sessions, const ClientRunHooks& hooks, const FoundBefore& found,
-                              const PlannedUpdates& updates) {
-  if (hooks.workload != nullptr || !hooks.overwrites) return 0;  // other objects have new keys in each run
+void check_overwritten_keys(ClientSessions& sessions, const ClientRunHooks& hooks, const FoundBefore& found,
+                            const PlannedUpdates& updates) {
+  if (hooks.workload != nullptr || !hooks.overwrites) return;  // other objects have new keys in each run
   const Overwritten overwritten = overwritten_by_run(found, updates.keys, [&](std::size_t key) { return sessions.name_of_key(key); });
-  return overwritten.empty() ? 0 : hooks.overwrites(overwritten).count() * run::kSecond;
+  if (const std::optional<std::string> objection = hooks.overwrites(overwritten)) sessions.give_up(*objection);
 }
 
 Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const run::Scenario& config, const std::string& command,
@@ -389,16 +390,11 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   };
 
   OpeningReads opening(sessions, config, plan, hooks);
-  bool begins = reaches([&] { return opening.finished(); });
+  const bool begins = reaches([&] { return opening.finished(); });
   run::Time moment = 0;  // none
   if (begins && hooks.at_moment) moment = hooks.at_moment(std::nullopt).value_or(0), plan = plan_of_clients(config);
-  bool is_due = false;
-  Alarm alarm(runtime);
-  if (const run::Time wait = begins ? warn_of_overwriting(sessions, hooks, opening.found(), PlannedUpdates(plan)) : 0; wait > 0) {
-    alarm.after(wait, [&is_due] { is_due = true; });
-    begins = reaches([&] { return is_due; });
-  }
-  if (!begins) {
+  if (begins) check_overwritten_keys(sessions, hooks, opening.found(), PlannedUpdates(plan));
+  if (!begins || sessions.failure()) {
     sessions.end(0);
     if (const std::optional<std::string>& failure = sessions.failure()) return Unexpected(*failure);
     return result;
@@ -410,7 +406,8 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   if (result.values_after != 0) moment = 0;  // the values then depend on the whole plan
   RecordedClients clients(sessions, runtime, config, hooks, std::move(plan), opening.found(), result);
   const auto has_enough = [&] { return hooks.enough && hooks.enough(); };
-  bool goes_on = true;
+  bool goes_on = true, is_due = false;
+  Alarm alarm(runtime);
   do {
     is_due = false;
     if (moment > 0) alarm.at(clients.began() + moment, [&is_due] { is_due = true; });

@@ -187,9 +187,9 @@ struct ClientRunHooks {
   std::function<bool()> healed = {};
   /// Begins the names of all keys.
   std::string key_prefix = {};
-  /// Called before the first operation if the run will overwrite keys that may hold somebody's data. Returns how long the run waits, so that
-  /// the user can interrupt it.
-  std::function<std::chrono::seconds(const Overwritten&)> overwrites = {};
+  /// Called before the first operation with the keys that the run will write, and that may contain somebody's data. Returns a reason not to
+  /// begin the run, if there is one.
+  std::function<std::optional<std::string>(const Overwritten&)> overwrites = {};
   /// Asked once `healed` is true: whether the store is whole again. If it is not, the closing reads are not marked final.
   std::function<bool()> recovered = {};
   /// With Scenario::majority_serves it is asked before `healed`, again and again: ends the faults, and cuts a minority off from the other

@@ -22,6 +22,10 @@ class ClientSessions {
  public:
   /// The pause before a failed request is retried.
   static constexpr run::Time kRetryAfter = 100 * run::kMillisecond;
+  /// Returns the pause before the next attempt of a request that has failed for this long. A long wait must not cost many requests.
+  [[nodiscard]] run::Time retry_pause(run::Time waited) const {
+    return config_.recovery_limit > 0 && waited > config_.liveness ? 2 * run::kSecond : kRetryAfter;
+  }
 
   /// All references are borrowed. `result` receives messages about problems with clients (note()), and the number of processes started.
   /// `probes` selects which of a client's output lines count as a response to probe().

@@ -53,11 +53,11 @@ void ClosingWrites::ask(std::size_t place) {
 
 void ClosingWrites::ask_again(std::size_t place) {
   constexpr std::size_t kDrawsMax = 100;  // without an update among them
-  if (succeeded_ || sessions_.now() - began_ >= config_.liveness || (!asked() && tries_ >= kDrawsMax)) {
+  if (succeeded_ || sessions_.now() - began_ >= config_.time_to_recover() || (!asked() && tries_ >= kDrawsMax)) {
     is_asking_[place] = false;
     return;
   }
-  const run::Time pause = asked() ? ClientSessions::kRetryAfter : 1;
+  const run::Time pause = asked() ? sessions_.retry_pause(sessions_.now() - began_) : 1;
   sessions_.alarm(place).after(pause, [this, place] { ask(place); });
   if (asked() && !std::exchange(all_ask_, true)) let_all_ask();
 }

@@ -22,7 +22,7 @@ class MajorityCalls {
         requests_(requests),
         config_(config),
         minority_(minority),
-        until_(sessions.now() + config.liveness),
+        until_(sessions.now() + config.time_to_recover()),
         value_(std::max(value_max, kValuesAfter)) {}
 
   /// Returns the session's next request, or `nullopt` once the outcome of the check is known.
@@ -33,7 +33,8 @@ class MajorityCalls {
       const bool reads = may_refuse() && !answered_ && value_ % 2 == 0;
       std::optional<ClientRequestLine> request = reads ? requests_.read(place, key) : requests_.toward_update(place, key, value_);
       if (!request) continue;
-      if (minority_.intersected(sessions_.homes(place)).empty() && sessions_.now() + config_.deadline >= until_ - config_.liveness / 2)
+      if (minority_.intersected(sessions_.homes(place)).empty() &&
+          sessions_.now() + config_.deadline >= until_ - config_.time_to_recover() / 2)
         reaches_ = true;
       const run::Operation operation = reads || request->kind == Kind::read ? run::Operation::read
                                        : request->kind == Kind::cas         ? run::Operation::cas

@@ -13,15 +13,19 @@ namespace {
 constexpr std::size_t kOverwrittenKeysShown = 5;
 constexpr std::size_t kOverwrittenCharactersShown = 40;
 
-std::string overwriting(const std::string& what, const std::vector<std::string>& keys) {
+std::string overwriting(const std::string& what, const std::vector<std::string>& keys, const char* verb = "overwrites") {
   const std::size_t shown = std::min(keys.size(), kOverwrittenKeysShown);
-  std::string text = "this run overwrites " + what + ": ";
+  std::string text = std::string("this run ") + verb + " " + what + ": ";
   for (std::size_t i = 0; i < shown; ++i) text += (i == 0 ? "" : ", ") + keys[i];
   if (shown < keys.size()) text += " and " + std::to_string(keys.size() - shown) + " more";
   return text + "; pass --key-prefix to use other keys";
 }
 
 }  // namespace
+
+std::string Overwritten::refusal() const {
+  return overwriting("values that Clio did not write", foreign, "would overwrite") + ", or --key-prefix '' to overwrite these";
+}
 
 std::vector<Warning> Overwritten::warnings() const {
   std::vector<Warning> all;

@@ -18,8 +18,8 @@ struct Overwritten {
   std::vector<std::string> unread;    ///< keys that could not be read
   std::vector<std::string> integers;  ///< keys with an integer that may come from an earlier run, or from someone else
 
-  [[nodiscard]] bool is_alarming() const { return !foreign.empty() || !unread.empty(); }
-  [[nodiscard]] bool empty() const { return !is_alarming() && integers.empty(); }
+  /// Says why the run must not begin. Precondition: `foreign` is not empty.
+  [[nodiscard]] std::string refusal() const;
   /// Returns a warning about the keys in `foreign`, if there are any, and another about the keys in `unread`, if there are any.
   [[nodiscard]] std::vector<Warning> warnings() const;
   /// Returns a sentence about the keys in `integers`, or an empty string if that list is empty.

@@ -53,7 +53,7 @@ std::optional<bool> serves_without(const RecoveredRun& run, run::NodeSet minorit
   if (!waits(run, rest, [] { return false; })) return std::nullopt;
   run.pause(minority);
   run.writes.ask_anew();
-  const bool goes_on = waits(run, run.config.liveness, [&] { return run.writes.succeeded(); });
+  const bool goes_on = waits(run, run.config.time_to_recover(), [&] { return run.writes.succeeded(); });
   const bool served = run.writes.succeeded();
   run.pause({});
   return goes_on ? std::optional(served) : std::nullopt;
@@ -88,7 +88,7 @@ void need_each_node(const RecoveredRun& run, ClientRunResult& result) {
     if (served == false && !is_calm) served = serves_without(run, minority, config.liveness / 2);
     if (!served) return;
     if (*served) continue;
-    const std::string fact = "no update succeeded for " + milliseconds_text(config.liveness) + " while only " +
+    const std::string fact = "no update succeeded for " + milliseconds_text(config.time_to_recover()) + " while only " +
                              names_of(minority, config.roles, "and") + (minority.size() == 1 ? " was" : " were") + " paused";
     result.unavailable = is_calm ? fact : culprit_text(run, turn, turns) + ": " + fact;
     result.lacks_node = true;

@@ -101,6 +101,7 @@ void Coverage::drop_unasked_roles(const Cluster& cluster) {
     const auto own = std::span(names.data(), names.size()).subspan(group.first, group.size);
     if (std::any_of(own.begin(), own.end(), is_asked)) continue;
     for (const std::string& name : own) nodes.erase(name);
+    if (group.takes_faults()) left_out[std::string(kUnaskedRole) + group.role->name] = 1;
   }
 }
 

@@ -66,11 +66,15 @@ inline constexpr const char* kPeersTalk = "peers-talk";
 /// Calibration reports this if stopping a node never interrupted the updates, so that it could not measure how long a failover takes.
 inline constexpr const char* kUninterrupted = "uninterrupted";
 
-/// Keys of Coverage::changed_fields that name no field: a read returned a value that no client wrote, and a response resembles an
-/// acknowledgement or a value in another way.
-inline constexpr const char *kOtherValue = "{value}", *kLikeSuccess = "{success}";
+/// Keys of Coverage::changed_fields that name no field: a read returned a value that no client wrote, a response resembles an
+/// acknowledgement or a value in another way, and the response to a read may mean that the key is missing.
+inline constexpr const char *kOtherValue = "{value}", *kLikeSuccess = "{success}", *kLikeMissing = "{missing}";
 /// The key of Coverage::left_out for the reads of missing keys, if the built-in client cannot recognise them.
 inline constexpr const char* kMissingKeys = "read of a missing key";
+/// The key of Coverage::left_out if the built-in client reads only from the primary.
+inline constexpr const char* kOtherReaders = "read at another node than the primary";
+/// With a role's name, the key of Coverage::left_out for a role to which no client has sent a request.
+inline constexpr std::string_view kUnaskedRole = "request to ";
 
 /// Counts what one or more runs have tested (docs/tested.md). The coverage of several runs is the sum of their coverages. A Share holds two
 /// counts, as in "3 of 10 runs": `asked` is the total (10), and `answered` is the part (3).
@@ -137,7 +141,7 @@ struct Coverage {
   void count_unusable(const std::string& reason, std::uint64_t times = 1);
   void count_unmatched(const std::string& response, std::uint64_t times = 1);
   void count_leader_line(const std::string& line, std::uint64_t times = 1);
-  /// Removes a role's nodes from `nodes` if clients contacted none of them, as with a back end that only other servers use.
+  /// Moves a role from `nodes` to `left_out` if clients contacted none of its nodes, as with a back end that only other servers use.
   void drop_unasked_roles(const Cluster& cluster);
   void add(const Coverage& other);
   [[nodiscard]] Share all_operations() const;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -35,6 +36,9 @@ struct FewerRounds {
   friend bool operator==(const FewerRounds&, const FewerRounds&) = default;
 };
 
+/// The Scenario::recovery_limit that simulated servers get before Clio calls a slow recovery a bug, unless the user has set a limit.
+inline constexpr Time kLongestRecovery = 300 * kSecond;
+
 /// All inputs of a run, except for the system under test. In a simulator, the same scenario produces byte-identical output.
 struct Scenario {
   std::uint64_t seed = 1;
@@ -46,6 +50,8 @@ struct Scenario {
   Time deadline = 400 * kMillisecond;   ///< a client abandons an operation after this long
   Time settle = 200 * kMillisecond;     ///< the pause between the end of the plan and the final reads
   Time liveness = 5 * kSecond;          ///< after the faults have ended, all requests must get a response within this time
+  Time recovery_limit = 0;       ///< for servers: replaces `liveness` after the faults if it is longer, and changes nothing before then
+  Time warm_up = 0;              ///< for servers: the pause between their start and the opening reads
   bool majority_serves = false;  ///< if true, check that a majority accepts an update within `liveness` while a minority is partitioned
   bool rejoin = false;           ///< if true, check at the end that every node has rejoined the cluster (docs/assertions.md)
 
@@ -64,6 +70,7 @@ struct Scenario {
   bool trace = false;  ///< whether to record a trace; this does not affect the run
 
   [[nodiscard]] Cluster cluster() const { return {nodes, roles}; }
+  [[nodiscard]] Time time_to_recover() const { return std::max(liveness, recovery_limit); }
   [[nodiscard]] bool plays_rounds() const { return faults.rounds && !schedule; }
   [[nodiscard]] bool calls_on_demand() const { return plays_rounds() && workload.on_demand && !plan; }
   [[nodiscard]] std::uint64_t seed_of_start() const { return start_seed.value_or(seed); }

@@ -77,7 +77,14 @@ bool claims_lead(std::string_view line) {
                                          "acquired leadership",
                                          "gained leadership",
                                          "assuming leadership"};
-  return text_before(kWords, in_lower_case(line)).has_value();
+  std::string lower = in_lower_case(line);
+  std::ranges::replace(lower, '_', ' ');  // as in event=became_leader
+  // A follower that reports the event says who the leader is, or calls it the new one.
+  constexpr std::string_view kEvent[] = {"leader elected"};
+  const std::optional<std::string_view> before = text_before(kEvent, lower);
+  const bool is_own_event = before && !before->ends_with("new ") && lower.find("leader") == lower.rfind("leader") &&
+                            lower.find("elected:") == std::string::npos && lower.find("follow") == std::string::npos;
+  return is_own_event || text_before(kWords, lower).has_value();
 }
 
 bool gives_up_lead(std::string_view line, std::string_view claim) {

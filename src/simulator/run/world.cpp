@@ -337,7 +337,8 @@ void draw_world(Scenario& scenario, const SettingNames& fixed, Shape shape, std:
   if (shape == Shape::many_keys) {
     // Each key costs each client two reads, so the keys are bounded like the operations.
     const auto updates = static_cast<std::int64_t>(static_cast<double>(start.workload.operations) * (1 - start.workload.reads));
-    workload.keys = std::max(kManyKeys, static_cast<std::size_t>(std::min(updates, operations_max)));
+    const std::size_t fewest = fixed.contains("ops") ? std::clamp<std::size_t>(workload.operations / 2, 1, kManyKeys) : kManyKeys;
+    workload.keys = std::max(fewest, static_cast<std::size_t>(std::min(updates, operations_max)));
     workload.rotates = true;
   }
   SettingNames settled = fixed;

@@ -132,6 +132,8 @@ class Runtime {
   [[nodiscard]] virtual std::optional<std::string> run_until(const std::function<bool()>& done) = 0;
   /// Call this whenever an operation has ended. The simulator counts operations in order to detect endless message loops (flood.hpp).
   virtual void operation_ended() {}
+  /// Returns tracer::Simulator::work(), or 0 in real time.
+  [[nodiscard]] virtual std::uint64_t work() const { return 0; }
   /// True if a simulated server keeps reading from connections that have ended. remarks() then says so.
   [[nodiscard]] virtual bool polls_closed_connections() const { return false; }
   /// The signal that has stopped run_until(), or 0.

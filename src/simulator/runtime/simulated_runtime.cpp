@@ -149,6 +149,7 @@ class SimulatedRuntime final : public Runtime {
     return stopped_;
   }
   void operation_ended() override { flood_.operation_ended(); }
+  [[nodiscard]] std::uint64_t work() const override { return simulator_->work(); }
   [[nodiscard]] bool polls_closed_connections() const override { return reads_of_ends_ >= kReadsOfEndsMax; }
   [[nodiscard]] int stop_signal() const override { return stop_signal_; }
   [[nodiscard]] bool reached_limit() const override { return reached_own_limit_ || Runtime::reached_limit(); }

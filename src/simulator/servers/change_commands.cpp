@@ -105,14 +105,14 @@ void ChangeCommands::insist(run::Node node, bool adds) {
   if (std::ranges::any_of(under_way_, [node](const UnderWay& one) { return one.fault.node() == node; })) return;
   const run::Fault fault{.kind = adds ? ChangeKind::add : ChangeKind::remove, .nodes = {node}};
   const Insisting& tries = insisting_.try_emplace(node, Insisting{.since = runtime_.now()}).first->second;
-  if (runtime_.now() >= tries.since + config_.liveness) {
+  if (runtime_.now() >= tries.since + config_.time_to_recover()) {
     if (!adds && tries.was_refused) {  // the command would succeed if an earlier try had removed the node
       hooks_.tell(node, label_of(fault, launch_.roles) + " is abandoned, because the store keeps rejecting it");
       insisting_.erase(node);
       return insist(node, true);
     }
     failed_step_ = adds ? "add-fails" : "remove-fails";
-    failure_ = label_of(fault, launch_.roles) + " did not succeed for " + milliseconds_text(config_.liveness) +
+    failure_ = label_of(fault, launch_.roles) + " did not succeed for " + milliseconds_text(config_.time_to_recover()) +
                " after the faults had healed: on the last attempt, the command " + tries.last_end + "; see fault-" + name_of(fault) +
                ".log";
     if (!adds && changes_.members.rules_of(node)->refused_status == 0)

@@ -16,14 +16,16 @@
 namespace clio {
 namespace {
 
-/// Variables that a Compose file reads can change these settings without any change to a file.
+/// Variables that a Compose file reads can change these settings without any change to a file. The hash is saved, so it is too short
+/// for anybody to confirm a guess of a secret with it.
 std::string settings_hash_of(const NodeContainer& container) {
   std::string text;
   for (const auto& words : {container.entrypoint, container.command}) {
     for (const std::string& word : words.value_or(NodeContainer::Words())) text += word + '\n';
   }
   for (const auto& [name, value] : container.environment) text += name + '=' + value + '\n';
-  return std::to_string(run::hash_of(text));
+  const std::string digits = std::to_string(run::hash_of(text));
+  return digits.substr(digits.size() - std::min<std::size_t>(digits.size(), 4));
 }
 
 std::string missing_image_text(const std::string& name, const ServersToRun& servers) {

@@ -22,6 +22,8 @@ class Readiness {
 
   /// From now on, await() runs the command only once.
   void try_once() { tries_once_ = true; }
+  void set_timeout(run::Time timeout) { timeout_ = timeout; }
+  [[nodiscard]] run::Time timeout() const { return timeout_; }
   /// Starts polling for readiness. `all_run` must return true if all server processes are running, which is a condition for being ready.
   void await(std::function<bool()> all_run);
   /// Stops the checks that await() started.
@@ -54,7 +56,7 @@ class Readiness {
   const Launch& launch_;
   std::vector<std::uint16_t> ports_;  ///< by node; 0 means any port
   const std::string title_, command_;
-  const run::Time timeout_;
+  run::Time timeout_;
   std::function<bool()> all_run_;
   Alarm next_probe_{runtime_}, deadline_{runtime_};
   std::unique_ptr<Runtime::Program> program_;

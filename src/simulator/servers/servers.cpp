@@ -96,6 +96,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     std::optional<std::string> why_not = launch_.init.empty() ? std::nullopt : form_cluster();
     if (!why_not) why_not = await(readiness_);
     if (!why_not) processes_.set_started();
+    if (!why_not && config_.workload.opening_reads && config_.warm_up > 0) why_not = let_run_for(config_.warm_up);
     return why_not;
   }
 
@@ -181,6 +182,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       if (lasting_cut_) end_lasting_cut();
       unavailable_ = change_commands_.failure();
       failed_step_ = change_commands_.failed_step();
+      readiness_.set_timeout(config_.time_to_recover());
       if (unavailable_.empty()) readiness_.await([this] { return all_run(nodes_); });
     }
     if (!change_commands_.failure().empty()) return true;
@@ -350,16 +352,20 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   /// Waits until the node listens, and then a little longer, because it may have to elect itself before others can join.
   std::optional<std::string> give_head_start(std::size_t node) {
     constexpr run::Time kHeadStart = 3 * run::kSecond;
-    const std::optional<std::string>& failure = processes_.start_failure();
     const run::Time last = runtime_.now() + config_.liveness;
     for (bool listens = false; !listens && runtime_.now() < last;) {
       listens = !readiness_.silent_node({.first = node, .size = 1});
-      const run::Time until = runtime_.now() + (listens ? kHeadStart : kLookEvery);
-      runtime_.at(until, [] {});
-      const std::optional<std::string> stopped = runtime_.run_until([&] { return failure || runtime_.now() >= until; });
-      if (stopped || failure) return stopped ? stopped : failure;
+      if (std::optional<std::string> failure = let_run_for(listens ? kHeadStart : kLookEvery)) return failure;
     }
     return std::nullopt;
+  }
+
+  std::optional<std::string> let_run_for(run::Time time) {
+    const std::optional<std::string>& failure = processes_.start_failure();
+    const run::Time until = runtime_.now() + time;
+    runtime_.at(until, [] {});
+    const std::optional<std::string> stopped = runtime_.run_until([&] { return failure || runtime_.now() >= until; });
+    return stopped ? stopped : failure;
   }
 
   std::optional<std::string> form_cluster() {
@@ -375,7 +381,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   /// With the last lines of the node that is in question, for each role.
   [[nodiscard]] std::string why_not_ready(const Readiness& step) const {
-    std::string why = "the servers are not ready after " + milliseconds_text(config_.liveness);
+    std::string why = "the servers are not ready after " + milliseconds_text(step.timeout());
     if (const std::optional<std::string> missing = missing_process(nodes_)) return runtime_.with_real_paths(why + ": " + *missing);
     why += ": " + step.missing();
     for (const run::Cluster cluster = launch_.cluster(); const run::Cluster::Group& group : cluster.groups()) {

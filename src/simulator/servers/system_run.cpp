@@ -20,10 +20,12 @@
 #include "src/simulator/servers/node_images.hpp"
 #include "src/simulator/servers/placeholders.hpp"
 #include "src/simulator/servers/run_folder.hpp"
+#include "src/simulator/servers/run_secrets.hpp"
 #include "src/simulator/servers/server_faults.hpp"
 #include "src/simulator/servers/server_file.hpp"
 #include "src/simulator/servers/servers.hpp"
 #include "src/support/text/commas.hpp"
+#include "src/support/text/request_text.hpp"
 #include "src/support/text/secrets.hpp"
 #include "src/support/text/server_urls.hpp"
 #include "src/support/text/words.hpp"
@@ -89,8 +91,23 @@ std::vector<std::uint16_t> ports_in(const std::string& addresses) {
   return ports;
 }
 
+/// A simulated client inherits few variables, so it is given those that its requests refer to.
+std::vector<std::pair<std::string, std::string>> environment_of_built_in_client(const ServersToRun& run) {
+  std::vector<std::pair<std::string, std::string>> environment{{api::kApiVariable, run.api}};
+  for (const auto& [name, value] : variables_in(run.api)) environment.emplace_back(name, value.value_or(""));
+  return environment;
+}
+
+std::string kept_logs(RunFolder& folder, const ServersToRun& run) {
+  secrets_of(run).hide_in_files(folder.path() / "logs");
+  return folder.keep_logs();
+}
+
 /// The command gets the Api in a variable, so that its placeholders are not mistaken for those of servers.
 Result<Launch, std::string> with_built_in_client(Launch launch, const ServersToRun& run) try {
+  for (const auto& [name, value] : variables_in(run.api)) {
+    if (!value) return Unexpected("the environment variable " + name + " is not set, but the requests contain {env." + name + "}");
+  }
   const std::string given = api_of(run).addresses, addresses = given.empty() ? launch.addresses : given;
   if (addresses.empty() && run.compose.is_used())
     return Unexpected<std::string>("no service publishes a TCP port; pass --addresses SERVICE:PORT,... to say where to send requests");
@@ -159,7 +176,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   RunFolder folder(run.folder, data_folders_of(launch));
   const std::unique_ptr<Runtime> made = runtime_for(config, run, launch, folder);
   Runtime& runtime = *made;
-  if (!run.servers.api.empty()) hooks.environment.emplace_back(api::kApiVariable, run.servers.api);
+  if (!run.servers.api.empty()) hooks.environment = environment_of_built_in_client(run.servers);
   hooks.shares_ids = !run.servers.api.empty();
   if (run.capture != nullptr) runtime.capture_into(*run.capture);
   const std::unique_ptr<Servers> servers = Servers::make(runtime, launch, folder.path(), config);
@@ -175,7 +192,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
     plan_asked_visit(visited);
     return record(std::move(initial), std::move(clock));
   };
-  FinalChecks checks(runtime, launch, config.liveness);
+  FinalChecks checks(runtime, launch, config.time_to_recover());
   if (!run.skips_checks && !launch.finally.empty()) hooks.checked = [&checks] { return checks.are_over(); };
   hooks.healed = [&servers] { return servers->healed(); };
   servers->connect_rounds(hooks);
@@ -209,6 +226,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   servers->finish(result);
   if (!run.servers.api.empty() && api_of(run.servers).rules_for(api::Meaning::missing).empty())
     result.coverage.left_out[run::kMissingKeys] = 1;
+  if (!run.servers.api.empty() && api_of(run.servers).reads == api::Readers::primary) result.coverage.left_out[run::kOtherReaders] = 1;
   for (const std::string& pattern : launch.fail_on) result.coverage.fail_on[pattern] = 1;
   for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
   if (run.runtime != RuntimeKind::sim && !launch.roles.empty()) {
@@ -221,7 +239,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
     result.remarks.push_back(
         {run::kNoSnapshot, "runs are slower, because Clio cannot reuse a snapshot of the started cluster: " + obstacle});
   if (ran && result.is_intact() && result.unavailable.empty() && result.stopped.empty()) return result;
-  const std::string logs = "the servers' logs are in " + folder.keep_logs();
+  const std::string logs = "the servers' logs are in " + (run.folder.empty() ? kept_logs(folder, run.servers) : folder.keep_logs());
   if (ran) {
     if (run.folder.empty()) result.events.push_back(logs);
     return result;
@@ -265,13 +283,20 @@ std::optional<std::string> mistake_in(const ServersToRun& servers, const run::Sc
   return wrong && servers.server.empty() ? servers.file_name() + ": " + *wrong : wrong;
 }
 
-Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& config, const SystemRun& run,
-                                                          const std::string& arguments) try {
+Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& config, const SystemRun& run, const std::string& arguments,
+                                                          const std::function<void(const std::string&)>& progress) try {
   Result<Launch, std::string> launch = launch_of_run(run.servers, config);
   if (!launch) return Unexpected(launch.error());
   RunFolder folder("", data_folders_of(*launch));
   const std::unique_ptr<Runtime> runtime = runtime_for(config, run, *launch, folder);
   const std::unique_ptr<Servers> servers = Servers::make(*runtime, *launch, folder.path(), config);
+  std::string said = "starting the servers\n";
+  const std::function<void()> tick = [&] {
+    const std::string line = said.substr(0, said.rfind('\n'));
+    progress(line.substr(line.rfind('\n') + 1));
+    runtime->at(runtime->now() + 100 * run::kMillisecond, std::cref(tick));
+  };
+  tick();
   std::optional<std::string> failure = servers->start();
   if (failure) failure->insert(0, kNotStarted);
 
@@ -280,8 +305,9 @@ Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& c
   if (!failure) {
     Runtime::Command client{.name = "client",
                             .line = servers->client_command(0) + " " + arguments,
-                            .environment = {{api::kApiVariable, run.servers.api}},
+                            .environment = environment_of_built_in_client(run.servers),
                             .output = [&](std::string_view bytes) { done.output += bytes; },
+                            .errors = [&](std::string_view bytes) { said += bytes; },
                             .ended = [&](const run::Ending& how) { ending = how; }};
     servers->prepare_client(client);
     const auto program = runtime->start(std::move(client));
@@ -291,9 +317,9 @@ Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& c
       if (runtime->now() >= next) runtime->operation_ended(), next = runtime->now() + run::kSecond;
       return ending.has_value() || runtime->polls_closed_connections();
     };
-    const auto begin = std::chrono::steady_clock::now();
+    const std::uint64_t work_before = runtime->work();
     failure = program ? runtime->run_until(has_ended) : program.error();
-    done.took = std::chrono::steady_clock::now() - begin;
+    done.work = runtime->work() - work_before;
     if (!failure && !ending) failure = "the test would take too long, because the built-in client opens a connection for each request";
   }
   ClientRunResult result;
@@ -301,7 +327,7 @@ Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& c
   done.remarks = runtime->remarks();
   std::ranges::copy(result.remarks, std::back_inserter(done.remarks));
   if (!result.exits.empty()) done.remarks.push_back({"server-exited", result.exits.front().text()});
-  if (failure || !ending->has_status(0)) done.logs = folder.keep_logs();
+  if (failure || !ending->has_status(0)) done.logs = kept_logs(folder, run.servers);
   if (!failure) return done;
   for (const Warning& remark : done.remarks) *failure += "\n" + remark.text;
   return Unexpected(*failure + "\nthe servers' logs are in " + done.logs);

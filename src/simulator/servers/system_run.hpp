@@ -1,6 +1,6 @@
 #pragma once
 
-#include <chrono>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -37,15 +37,17 @@ struct SystemRun {
 /// The result of run_client_once().
 struct CommandBesideServers {
   std::string output;
-  std::vector<Warning> remarks;             ///< warnings from the simulator, and about servers that exited
-  std::string logs;                         ///< the directory of the servers' logs, if they were kept
-  std::chrono::duration<double> took = {};  ///< the real time for which the command ran
+  std::vector<Warning> remarks;  ///< warnings from the simulator, and about servers that exited
+  std::string logs;              ///< the directory of the servers' logs, if they were kept
+  std::uint64_t work = 0;        ///< see Runtime::work(); only the work while the command ran
 };
 
 /// Starts the user's servers without faults, and runs the client command once with additional arguments. The logs are kept unless the
-/// command succeeds. The error says why the servers could not be started, or why the run stopped.
+/// command succeeds. The error says why the servers could not be started, or why the run stopped. `progress` is called often, with the
+/// last line that the command wrote to its standard error.
 [[nodiscard]] Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& config, const SystemRun& run,
-                                                                        const std::string& arguments);
+                                                                        const std::string& arguments,
+                                                                        const std::function<void(const std::string&)>& progress);
 
 /// Runs the scenario against `run.servers`, by calling run_clients() with their client. Any servers that this function starts are stopped
 /// before it returns. The error is that of run_clients(), or says why the servers could not be started.

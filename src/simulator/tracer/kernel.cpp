@@ -96,7 +96,7 @@ void Kernel::hold_to_inputs() {
   }
   std::vector<std::string> paths = files_->changed_inputs();
   const auto compare = [&](std::string& recorded, const std::string& now, const std::string& what) {
-    if (!recorded.empty() && recorded != now) paths.insert(paths.begin(), what);
+    if (!recorded.empty() && !recorded.ends_with(now)) paths.insert(paths.begin(), what);
     recorded = now;
   };
   for (const auto& [id, container] : options_.containers) {

@@ -26,6 +26,7 @@ class Kernel final : public Simulator {
   Kernel& operator=(const Kernel&) = delete;
 
   [[nodiscard]] Nanos now() const override { return agenda_.now(); }
+  [[nodiscard]] std::uint64_t work() const override { return scheduler_.work(); }
   [[nodiscard]] Nanos time_of_output() const override { return written_at_.value_or(now()); }
   void at(Nanos when, std::function<void()> then) override;
   void at_rank(Nanos when, std::uint32_t rank, std::function<void()> then) override;

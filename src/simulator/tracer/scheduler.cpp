@@ -22,6 +22,7 @@ namespace clio::tracer {
 namespace {
 
 constexpr std::uint64_t kCallsOfTurnMax = 64;
+constexpr std::uint64_t kWorkOfNewProgram = 200;
 constexpr Nanos kCallTakes = kMicrosecond;
 constexpr std::size_t kStepsForEachNudge = 16;  // probes get longer and rarer, and cost a thread that only computes some percent
 
@@ -133,6 +134,7 @@ void Scheduler::run_turn() {
   try {
     for (std::uint64_t calls = 1 + random_() % kCallsOfTurnMax; calls > 0 && thread.state == Thread::State::ready; --calls) {
       thread.tracee.has_siblings = thread.process.threads.size() > 1;
+      work_ += thread.call && thread.call->number() == SYS_execve ? kWorkOfNewProgram : 1;
       if (thread.call && !finish_call(thread)) return;
       kernel_.signals().deliver(thread);
       if (thread.process.stopped) return;

@@ -28,6 +28,8 @@ class Scheduler {
   /// Runs one thread for one turn, which may span several system calls. Precondition: has_work(). Throws Error.
   void run_turn();
   void reseed(std::uint64_t seed) { random_.seed(seed); }
+  /// See Simulator::work().
+  [[nodiscard]] std::uint64_t work() const { return work_; }
 
  private:
   bool finish_call(Thread& thread);
@@ -40,6 +42,7 @@ class Scheduler {
 
   Kernel& kernel_;
   std::mt19937_64 random_;
+  std::uint64_t work_ = 0;
   std::vector<Thread*> runnable_;
   std::unique_ptr<std::FILE, int (*)(std::FILE*)> log_;
 };

@@ -177,6 +177,8 @@ class Simulator : public Machines, public Snapshots {
   virtual ~Simulator() = default;
 
   [[nodiscard]] virtual Nanos now() const = 0;
+  /// A deterministic measure of the CPU time used so far: the number of traced system calls. Starting a program counts as many calls.
+  [[nodiscard]] virtual std::uint64_t work() const = 0;
   /// Inside an output callback, returns the time at which the program wrote the output, which may be before now(). Elsewhere returns now().
   [[nodiscard]] virtual Nanos time_of_output() const = 0;
   /// Schedules a callback. Callbacks for the same time run in the order in which they were scheduled.

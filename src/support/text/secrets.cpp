@@ -8,16 +8,19 @@
 #include <array>
 #include <cctype>
 #include <charconv>
+#include <fstream>
 #include <utility>
 
+#include "src/support/text/replace_all.hpp"
+#include "src/support/text/request_text.hpp"
 #include "src/support/text/server_urls.hpp"
 
 namespace clio {
 namespace {
 
-constexpr std::string_view kHiddenSecret = "***";
 constexpr int kNestedCommandsMax = 4;
 constexpr std::size_t kRepeatedSecretMin = 3;  // a shorter text occurs by chance in every message
+constexpr std::size_t kUnnamedSecretMin = 6;   // shorter values of variables and headers are mostly settings, such as "info" or 8080
 
 struct ShellLetter {
   std::size_t begin = 0, end = 0;  ///< in the command, with the backslash before it
@@ -120,15 +123,18 @@ class SecretFinder {
   }
 
   std::vector<bool> hidden;  ///< for each byte of the command
-  std::vector<std::string> values;
+  std::vector<std::string> values, header_values;
 
  private:
   /// Adds the words that may be commands themselves to `nested`.
   void search_command(const ShellText& command, std::vector<ShellText>& nested) {
     std::string before;
-    bool redis_cli = false;
+    bool redis_cli = false, in_headers = false;
     for (const ShellText& word : shell_words_of(command)) {
       const std::string& text = word.text;
+      in_headers = (in_headers || before == "headers") && is_header(text);
+      const bool is_curl_header = before == "-H" || (before.starts_with('-') && before.ends_with("-header"));
+      if (in_headers || (is_curl_header && std::ranges::none_of(word.letters, &ShellLetter::expands))) search_header(word);
       const bool after_option = before.starts_with('-') && std::all_of(before.begin(), before.end(), is_in_setting_name);
       if (after_option && !text.starts_with("--") && (names_a_secret(before) || (redis_cli && before == "-a"))) hide(word, 0, text.size());
       const bool user = before == "-u" || before == "--user" || text.starts_with("--user=");
@@ -143,6 +149,19 @@ class SecretFinder {
       redis_cli = redis_cli || text.ends_with("redis-cli") || text.ends_with("valkey-cli");
       before = text;
     }
+  }
+
+  /// A server may log only the credential of "Bearer CREDENTIAL" or "name=CREDENTIAL; ...".
+  void search_header(const ShellText& word) {
+    for_each_secret_of_header(word.text, [&](std::size_t begin, std::size_t size) {
+      mark(word, begin, begin + size);
+      const std::string value = header_values.emplace_back(word.text.substr(begin, size));
+      for (std::size_t at = 0; (at = value.find_first_of(" =", value.find_first_not_of("; ", at))) != std::string::npos;) {
+        const std::size_t end = value.find(';', ++at);
+        header_values.push_back(value.substr(at, end - at));
+        at = end;
+      }
+    });
   }
 
   /// scheme://user:password@host, and redis://password@host
@@ -191,12 +210,17 @@ class SecretFinder {
   /// Returns `end`.
   std::size_t hide(const ShellText& word, std::size_t begin, std::size_t end) {
     if (begin >= end || word.letters[begin].expands) return end;
+    if (word.text.substr(begin, end - begin).find(kVariablePlaceholder) != std::string::npos) return end;
     values.push_back(word.text.substr(begin, end - begin));
     if (std::string decoded = without_percent_escapes(values.back()); decoded != values.back()) values.push_back(std::move(decoded));
+    mark(word, begin, end);
+    return end;
+  }
+
+  void mark(const ShellText& word, std::size_t begin, std::size_t end) {
     for (std::size_t i = begin; i < end; ++i) {
       for (std::size_t byte = word.letters[i].begin; byte < word.letters[i].end; ++byte) hidden[byte] = true;
     }
-    return end;
   }
 };
 
@@ -208,27 +232,60 @@ Secrets::Secrets(std::string_view command) {
     if (!found.hidden[i]) {
       command_ += command[i];
     } else if (i == 0 || !found.hidden[i - 1]) {
-      command_ += kHiddenSecret;
+      command_ += kHidden;
     }
   }
-  values_ = std::move(found.values);
-  is_empty_ = values_.empty();
-  // A password such as "postgres" may also be the name of a program or a role. Hiding that name would garble reports, and reveal the
-  // password.
-  std::erase_if(values_, [this](const std::string& value) {
+  is_empty_ = found.values.empty() && found.header_values.empty();
+  for (const std::string& value : found.values) {
+    // A password such as "postgres" may also be the name of a program or a role. Hiding that name would garble reports, and reveal the
+    // password.
     const bool is_word = value.find_first_not_of("abcdefghijklmnopqrstuvwxyz") == std::string::npos;
-    return is_word && command_.find('"' + value + '"') != std::string::npos;
-  });
-  std::stable_sort(values_.begin(), values_.end(), [](const std::string& a, const std::string& b) { return a.size() > b.size(); });
+    const bool is_name = is_word && command_.find('"' + value + '"') != std::string::npos;
+    if (!is_name && value.size() >= kRepeatedSecretMin) insert(value);
+  }
+  for (const std::string& value : found.header_values) add_value(value);
+  for (const auto& [name, value] : variables_in(command)) add_value(value.value_or(""));
+}
+
+void Secrets::insert(const std::string& value) {
+  if (std::ranges::count(values_, value) > 0) return;
+  values_.insert(std::ranges::find_if(values_, [&](const std::string& other) { return other.size() < value.size(); }), value);
+}
+
+void Secrets::add(const Secrets& other) {
+  for (const std::string& value : other.values_) insert(value);
+}
+
+void Secrets::add_value(const std::string& value) {
+  if (value.size() < kUnnamedSecretMin) return;
+  insert(value);
+  insert(percent_encoded(value));
+  // Logs and traces are split into lines, and a key in PEM format has several.
+  for (std::size_t begin = 0, end = 0; begin < value.size(); begin = end + 1) {
+    end = std::min(value.find('\n', begin), value.size());
+    if (end - begin >= kUnnamedSecretMin) insert(value.substr(begin, end - begin));
+  }
 }
 
 std::string Secrets::hidden_in(std::string text) const {
-  for (const std::string& value : values_) {
-    if (value.size() < kRepeatedSecretMin) break;
-    for (std::size_t at = text.find(value); at != std::string::npos; at = text.find(value, at + kHiddenSecret.size()))
-      text.replace(at, value.size(), kHiddenSecret);
+  for (const std::string& value : values_) replace_all(text, value, std::string(kHidden));
+  // A long message or log line may have been cut in the middle of a secret.
+  for (const std::string_view value : values_) {
+    const std::string_view whole = std::string_view(text).substr(0, text.size() - (text.ends_with("...") ? 3 : 0));
+    const std::size_t begin = whole.rfind(value.substr(0, kUnnamedSecretMin));
+    if (begin != std::string::npos && value.starts_with(whole.substr(begin))) text.replace(begin, whole.size() - begin, kHidden);
   }
   return text;
+}
+
+void Secrets::hide_in_files(const std::filesystem::path& path) const {
+  if (values_.empty()) return;
+  std::error_code unknown;
+  for (const std::filesystem::path& file : std::filesystem::directory_iterator(path, unknown)) hide_in_files(file);
+  if (!std::filesystem::is_regular_file(path, unknown)) return;
+  std::ifstream in(path, std::ios::binary);
+  const std::string text = hidden_in({std::istreambuf_iterator<char>(in), {}});
+  std::ofstream(path, std::ios::binary | std::ios::trunc) << text;
 }
 
 }  // namespace clio

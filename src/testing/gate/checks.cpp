@@ -59,6 +59,7 @@ class Checks {
     of_finding("does something", Grade::nothing_done, CheckStanding::not_judged, std::string(one_.is().nothing_done));
     decided();
     leftovers();
+    gaps();
     complaints();
     return std::move(checks_);
   }
@@ -239,6 +240,18 @@ class Checks {
     const bool is_unanswered = std::ranges::count(one_.remarks, run::kSurveyUnanswered, &Warning::code) > 0;
     check.message = is_unanswered ? "only one seed was run, because no operation of the calibration runs succeeded"
                                   : "not every seed was run: the gate ended after " + counted(one_.runs, "run");
+  }
+
+  /// They matter only if the case would pass otherwise.
+  void gaps() {
+    if (std::ranges::any_of(checks_, [](const Check& check) { return check.standing != CheckStanding::met; })) return;
+    std::vector<Warning> warnings = shortfalls_of(one_);
+    warnings.insert(warnings.end(), one_.remarks.begin(), one_.remarks.end());
+    const auto gap = std::ranges::find_if(warnings, [&](const Warning& warning) { return prevents_pass(warning, one_.coverage, one_.expect.keeps); });
+    if (gap == warnings.end()) return;
+    Check& check = add("tests what its configuration asks for");
+    check.standing = CheckStanding::not_judged;
+    check.message = gap->text;
   }
 
   void leftovers() {

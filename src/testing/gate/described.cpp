@@ -5,6 +5,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "src/simulator/compose/variables.hpp"
+#include "src/simulator/servers/run_secrets.hpp"
 #include "src/simulator/servers/server_file.hpp"
 #include "src/support/json/members.hpp"
 #include "src/support/text/joined.hpp"
@@ -20,12 +22,15 @@ namespace {
 void describe_server_file(const ServersToRun& servers, Described& parts) try {
   const Result<std::string, std::string> text = server_file_text(servers);
   if (!text) return;
-  const Secrets secrets(*text);
+  const Secrets secrets = secrets_of(servers);
+  std::optional<compose::OutsideValues> outside;
+  if (servers.compose.is_used()) outside.emplace(servers.compose, *text);
   const nlohmann::ordered_json leaves = parsed(*text).flatten();
   for (const auto& leaf : leaves.items()) {
     if (leaf.value().is_null()) continue;  // an empty list
     const std::string value = leaf.value().is_string() ? leaf.value().get<std::string>() : leaf.value().dump();
-    parts["server_file" + leaf.key()] = Secrets(secrets.hidden_in(value)).command();
+    const bool is_private = outside && outside->may_be_in(leaf.key(), value);
+    parts["server_file" + leaf.key()] = is_private ? std::string(Secrets::kHidden) : Secrets(secrets.hidden_in(value)).command();
   }
 } catch (const WrongMember&) {
   return;

@@ -109,7 +109,7 @@ std::string folder_name(std::string_view name) {
   return text;
 }
 
-Evidence::Evidence(const fs::path& parent, std::string_view configuration) {
+Evidence::Evidence(const fs::path& parent, std::string_view configuration, const std::string& path) {
   const fs::path latest = parent / "latest", fresh = parent / (".latest-" + std::to_string(getpid()));
   std::error_code unknown;
   if (const fs::file_type type = fs::symlink_status(latest, unknown).type(); type != fs::file_type::not_found && type != fs::file_type::symlink && type != fs::file_type::none)
@@ -121,7 +121,9 @@ Evidence::Evidence(const fs::path& parent, std::string_view configuration) {
     if (mkdir(folder.c_str(), 0777) == 0) folder_ = folder;
     else if (errno != EEXIST) cannot_write(folder);
   }
-  write("configuration.json", configuration_without_secrets(configuration));
+  const std::string copy = configuration_without_secrets(configuration);
+  write("configuration.json", copy);
+  if (copy != configuration) source_of_secrets_ = path;
   const fs::path runs = folder_ / "runs.jsonl";
   runs_ = open(runs.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
   if (runs_ < 0) cannot_write(runs);
@@ -168,6 +170,7 @@ void Evidence::keep(const std::string& run_folder, const Case& one, const Run& r
   if (run.history && !one.runs->traits().repeats && !one.runs->traits().validates) write(run_folder + "/history.jsonl", kept_text(*run.history));
   Json meta{{"schema", kJsonSchema}, {"program", version_and_commit()}};
   meta.update(what_is_run(one, run.seed));
+  if (!source_of_secrets_.empty()) meta["secrets_in"] = source_of_secrets_;
   meta.update(judged(run));
   if (!run.output.empty()) meta["output"] = run.output;
   write(run_folder + "/meta.json", meta.dump(2, ' ', false, Json::error_handler_t::replace) + "\n");

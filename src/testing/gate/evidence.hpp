@@ -24,8 +24,8 @@ namespace clio::gate {
 /// Throws UnwritableEvidence.
 class Evidence {
  public:
-  /// Makes `parent`/DATE-TIME[-N] and lets `parent`/latest point to it.
-  Evidence(const std::filesystem::path& parent, std::string_view configuration);
+  /// Makes `parent`/DATE-TIME[-N] and lets `parent`/latest point to it. `path` is that of the configuration's file.
+  Evidence(const std::filesystem::path& parent, std::string_view configuration, const std::string& path);
   ~Evidence();
   Evidence(const Evidence&) = delete;
   Evidence& operator=(const Evidence&) = delete;
@@ -52,6 +52,7 @@ class Evidence {
   void line(const std::string& json);
 
   std::filesystem::path folder_;
+  std::string source_of_secrets_;  ///< the path of the configuration, if its copy lacks secrets that a replay needs
   int runs_ = -1;
 };
 

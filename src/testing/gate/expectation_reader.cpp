@@ -66,7 +66,8 @@ void expect_final_reads(const Case& one) {
 void read_invariants(Members& subject, Case& one) {
   Expectation& expect = one.expect;
   const SourceTraits& source = traits_of(one.source());
-  expect.invariants = source.validates ? !one.canary : source.has_invariants && one.of_store().options.mutant.empty();
+  const bool only_has_to_fail = source.has_invariants && !one.of_store().options.mutant.empty() && (one.canary || expect.keeps.empty());
+  expect.invariants = source.validates ? !one.canary : source.has_invariants && !only_has_to_fail;
   expect.breaks_invariant = source.validates && one.canary && expect.caught.empty();
   const nlohmann::ordered_json* const said = subject.find("invariants");
   if (said == nullptr) return;

@@ -264,7 +264,7 @@ std::string case_summary_text(const GateResult& result, const CaseResult& one, s
   std::string checks;
   for (const Check& check : checks_of(one.canary ? one : told)) {
     const bool is_shown = !one.canary && has_bugs && (check.grade == Grade::violated || !check.failures.empty());
-    const bool is_moot = result.interrupted && one.runs == 0;
+    const bool is_moot = result.interrupted && one.runs == 0 && check.standing != CheckStanding::failed;
     if (check.standing != CheckStanding::met && !is_shown && !is_moot && said.insert(check.message).second)
       checks += wrapped(printable(check.message), width, kIndent) + "\n";
   }

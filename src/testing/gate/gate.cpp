@@ -31,6 +31,7 @@
 #include "src/testing/search/output_end.hpp"
 #include "src/testing/gate/plots.hpp"
 #include "src/testing/gate/repository.hpp"
+#include "src/testing/gate/slow_recovery.hpp"
 #include "src/analysis/report/commit.hpp"
 #include "src/testing/search/second_run.hpp"
 #include "src/support/text/words.hpp"
@@ -56,7 +57,7 @@ class Gate {
  public:
   /// `first_seed` is that of all shards.
   Gate(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options, std::uint64_t first_seed)
-      : config_(config), options_(options), evidence_(options.folder, configuration), caught_(config.cases.size()), unusable_(config.cases.size()) {
+      : config_(config), options_(options), evidence_(options.folder, configuration, path), caught_(config.cases.size()), unusable_(config.cases.size()) {
     result_.name = config.name;
     result_.configuration = path;
     result_.program = version_and_commit();
@@ -93,6 +94,7 @@ class Gate {
     for (std::size_t i = 0; i < std::min(tested.size(), result_.cases.size()); ++i) result_.cases[i].description = tested[i];
     for (const ShardFile& shard : shards) {
       shard.each_run(config_, [&](Made made) {
+        if (std::ranges::count(made.warnings, kSlowRecovery, &Warning::code) > 0) config_.cases[made.which].runs->wait_longer_in(made.run.seed);
         if (!over(made.which)) evidence_.begins(config_.cases[made.which], made.run.seed);
         take(std::move(made));
       });
@@ -196,6 +198,7 @@ class Gate {
   [[nodiscard]] run::Site site_for(const Case& one, std::uint64_t seed, const std::string& folder) const {
     run::Site site{.program = options_.program.empty() ? "clio" : options_.program.string(), .limit = one.limits.run, .name = one.name()};
     site.stop = [this] { return signal() != 0; };
+    site.captures = options_.captures;
     if (!folder.empty()) site.folder = std::filesystem::absolute(evidence_.folder() / folder);
     if (!one.simulated()) site.environment = {{"CLIO_SEED", std::to_string(seed)}, {"CLIO_RUN", folder_name(one.name()) + "-" + std::to_string(seed)}};
     return site;
@@ -239,6 +242,11 @@ class Gate {
     }
     const Origin origin{scenario, site_for(one, seed, made.folder), std::bind_front(&Gate::tell_shrinking, this)};
     Run& run = made.run = judge_run(record, seed, one, config_, &origin);
+    if (!subject.is_of_survey(scenario) && recovers_later(run, scenario, one, config_, origin.site)) {
+      subject.wait_longer_in(seed);
+      evidence_.remove(made.folder);
+      return make(which, subject.draw(seed));
+    }
     const bool is_candidate = run.has_mechanism && !one.expect.caught_by.empty();
     if (is_candidate) find_needed_faults(made, record);
     made.skipped = signal() != 0 && (is_candidate ? !run.has_mechanism : !has_answer(run) || !one.expect.known.empty());
@@ -251,6 +259,7 @@ class Gate {
     for (const Warning& remark : subject.traits().in_memory ? std::vector<Warning>() : subject.describe(std::nullopt).remarks) {
       if (remark.code == run::kSurveyUnanswered) made.warnings.push_back(remark);
     }
+    if (one.may_wait_longer() && scenario.recovery_limit > 0) made.warnings.push_back(slow_recovery_remark());
     made.warnings.insert(made.warnings.end(), run.warnings.begin(), run.warnings.end());
     for (const std::int64_t latency : run.latencies) made.latency.add(latency);
     return made;

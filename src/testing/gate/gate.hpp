@@ -39,6 +39,7 @@ struct GateOptions {
   std::filesystem::path folder = "clio-gate";  ///< where the folder of this gate's evidence is made
   std::filesystem::path program;               ///< clio itself, which repro.sh calls and processes run
   unsigned jobs = 1;
+  bool captures = false;                       ///< whether to save the traffic of each smallest run, which may contain secrets
   const std::atomic<int>* stop = nullptr;      ///< set to a signal's number: runs under way are dropped, what is known is written
   const GateResult* base = nullptr;            ///< an earlier result to set this one against, borrowed
   std::function<void(const Standing&)> watch;  ///< called at the start, after every run and before every try of shrinking, by one thread at a time

@@ -10,6 +10,7 @@
 #include "src/support/text/usage_error.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/gate/investigate.hpp"
+#include "src/testing/gate/kept_secret.hpp"
 #include "src/testing/search/file_text.hpp"
 #include "src/testing/search/output_end.hpp"
 
@@ -97,7 +98,8 @@ void KeptFailure::read_case(const fs::path& gate_folder) try {
                          ? "clio debug does not support runs of the included store; open the run's report.html, which shows every event"
                          : "this run was recorded in real time and cannot be replayed; set \"runtime\": \"sim\" in its subject");
   }
-  config_ = usable(read_config(usable(configuration_text(configuration))), configuration + ": ");
+  const std::string text = configuration_with_secrets(usable(configuration_text(configuration)), members.text("secrets_in"));
+  config_ = usable(read_config(text), configuration + ": ");
   const auto found = std::find_if(config_.cases.begin(), config_.cases.end(), [&](const Case& one) { return one.name() == name; });
   if (found == config_.cases.end()) throw UsageError(configuration + " has no case \"" + name + "\"");
   case_ = *found;

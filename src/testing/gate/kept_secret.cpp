@@ -1,16 +1,23 @@
-// Tested by tests/apps/cli/record_safety_test.cpp.
+// Tested by tests/apps/cli/record_safety_test.cpp and tests/simulator/api/defaults_test.py.
 #include "src/testing/gate/kept_secret.hpp"
 
 #include <nlohmann/json.hpp>
 
+#include "adapters/json/configuration_text.hpp"
 #include "adapters/names/names.hpp"
+#include "adapters/text/shell_word.hpp"
+#include "src/simulator/servers/run_secrets.hpp"
+#include "src/support/text/replace_all.hpp"
+#include "src/support/text/request_text.hpp"
 #include "src/support/text/secrets.hpp"
+#include "src/testing/gate/config.hpp"
 
 namespace clio::gate {
 
 std::string configuration_without_secrets(std::string_view configuration) {
   std::string kept, before;
   std::size_t copied = 0;
+  bool in_headers = false;
   for (std::size_t begin = configuration.find('"'); begin != std::string_view::npos; begin = configuration.find('"', copied)) {
     std::size_t end = begin + 1;
     while (end < configuration.size() && configuration[end] != '"') end += configuration[end] == '\\' ? 2U : 1U;
@@ -18,16 +25,33 @@ std::string configuration_without_secrets(std::string_view configuration) {
     const std::string_view between = configuration.substr(copied, begin - copied), literal = configuration.substr(begin, end + 1 - begin);
     const nlohmann::json parsed = nlohmann::json::parse(literal, nullptr, false);
     const std::string text = parsed.is_string() ? parsed.get<std::string>() : std::string();
-    const Secrets secrets(before == "command" || before == "client" || before == "system" || before == "server" || before == "maelstrom" ||
-                                  text.starts_with('-')
-                              ? text
-                              : std::string());
+    in_headers = (in_headers || before == "headers") && is_header(text);
+    const std::string hidden = in_headers
+                                   ? header_with_secrets_replaced(text, [](const std::string&) { return std::string(Secrets::kHidden); })
+                                   : Secrets(text).command();
     kept += between;
-    kept += secrets.empty() ? std::string(literal) : nlohmann::json(secrets.command()).dump();
+    kept += hidden == text ? std::string(literal) : nlohmann::json(hidden).dump();
     before = names::plain_word(text);
     copied = end + 1;
   }
   return kept.append(configuration.substr(copied));
+}
+
+std::string configuration_with_secrets(const std::string& saved, const std::string& source) {
+  if (saved.find(Secrets::kHidden) == std::string::npos) return saved;
+  const Result<std::string, std::string> text = configuration_text(source);
+  return text && configuration_without_secrets(*text) == saved ? *text : saved;
+}
+
+std::string command_with_secrets(std::string command, const std::string& source, const std::string& case_name) {
+  const Result<std::string, std::string> text = configuration_text(source);
+  const Result<Config, std::string> config = read_config(text ? *text : "");
+  if (!config) return command;
+  const auto one = std::ranges::find(config->cases, case_name, &Case::name);
+  if (one == config->cases.end() || !one->is(kWithClients)) return command;
+  for (const std::string& part : commands_in(one->servers()))
+    replace_all(command, shell_quoted(Secrets(part).command()), shell_quoted(part));
+  return command;
 }
 
 }  // namespace clio::gate

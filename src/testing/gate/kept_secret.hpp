@@ -5,10 +5,14 @@
 
 namespace clio::gate {
 
-// CI systems publish the files that a gate saves, so these files must not contain passwords from a subject's command
+// CI systems publish the files that a gate saves, so these files must not contain passwords from its configuration
 // (src/support/text/secrets.hpp).
 
-/// Returns the configuration text with the passwords in its commands replaced by ***. Line numbers do not change.
+/// Returns the configuration text with its passwords and the values of its headers replaced by ***. Line numbers do not change.
 [[nodiscard]] std::string configuration_without_secrets(std::string_view configuration);
+/// Reverses that by reading the gate file `source` again. Returns `saved` if that file is gone, or has changed in more than its secrets.
+[[nodiscard]] std::string configuration_with_secrets(const std::string& saved, const std::string& source);
+/// Puts the secrets of a case in the gate file `source` back into a command that replays one of its runs, as far as they are found.
+[[nodiscard]] std::string command_with_secrets(std::string command, const std::string& source, const std::string& case_name);
 
 }  // namespace clio::gate

@@ -19,6 +19,7 @@
 #include "src/simulator/runtime/scratch.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/testing/gate/checks.hpp"
+#include "src/testing/gate/kept_secret.hpp"
 #include "src/testing/gate/replay_plan.hpp"
 #include "src/testing/maelstrom/stored_record.hpp"
 #include "src/testing/search/file_text.hpp"
@@ -41,10 +42,9 @@ bool has_same_bytes(const fs::path& saved, const fs::path& replayed) {
   return std::ranges::all_of(names, [&](const fs::path& name) { return has_same_bytes(saved / name, replayed / name); });
 }
 
-/// Returns the version and commit of the Clio that saved the run. Before 0.8.0, `clio maelstrom test` did not record them.
-std::string build_that_saved(const fs::path& folder) {
+std::string meta_field(const fs::path& folder, const char* name, const std::string& otherwise = "") {
   const nlohmann::json meta = nlohmann::json::parse(run::file_text(folder / "meta.json"), nullptr, false);
-  return meta.contains("program") && meta["program"].is_string() ? meta["program"].get<std::string>() : "not recorded";
+  return meta.contains(name) && meta[name].is_string() ? meta[name].get<std::string>() : otherwise;
 }
 
 class Replayer {
@@ -53,6 +53,7 @@ class Replayer {
       : plan_(read_plan(folder)), here_(fs::canonical(folder)), project_(find_project()), program_(std::move(program)), out_(out) {}
 
   int replay(ReplayedRuns runs, std::ostream& err) {
+    restore_secrets();
     if (const std::string why = refusal(); !why.empty()) {
       err << "clio: " << why << '\n';
       return plan_.mode == Mode::maelstrom ? kMaelstromBadArguments : kNotReproduced;
@@ -60,7 +61,7 @@ class Replayer {
     if (plan_.mode == Mode::new_run) return check_new_run();
     if (plan_.mode == Mode::maelstrom && runs == ReplayedRuns::only_smallest) plan_.runs = {ReplayPlan::Run(plan_.runs.back())};
 
-    const std::string build = build_that_saved(here_);
+    const std::string build = meta_field(here_, "program", "not recorded");  // `clio maelstrom test` did not before 0.8.0
     const bool is_same_build = build == version_and_commit();
     const bool seeks_failure = !is_same_build && plan_.failure.identity != SavedFailure::Identity::none;
     if (plan_.mode == Mode::maelstrom && !seeks_failure) become_maelstrom_test();
@@ -87,6 +88,15 @@ class Replayer {
     const std::string here = here_.string();
     if (!plan_.below.empty() && here.ends_with("/" + plan_.below)) return here.substr(0, here.size() - plan_.below.size());
     return plan_.project;
+  }
+
+  void restore_secrets() {
+    const std::string source = meta_field(here_, "secrets_in");
+    if (source.empty() || !fs::is_directory(project_)) return;
+    const fs::path before = fs::current_path();
+    fs::current_path(project_);  // the gate file names other files
+    for (ReplayPlan::Run& one : plan_.runs) one.command = command_with_secrets(one.command, source, meta_field(here_, "case"));
+    fs::current_path(before);
   }
 
   [[nodiscard]] std::string refusal() const {

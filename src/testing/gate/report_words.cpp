@@ -59,6 +59,7 @@ std::array<std::vector<Warning>, 2> warnings_and_untried(const CaseResult& one) 
     both.at(remark.code == run::kNoLists || is_consequence ? 1 : 0).push_back(remark);
   }
   for (const Warning& shortfall : shortfalls_of(one)) both.at(std::ranges::count(urgent, shortfall) == 0 ? 1 : 0).push_back(shortfall);
+  std::erase_if(both.front(), [&](const Warning& warning) { return std::ranges::count(one.complaints, warning.text) > 0; });
   return both;
 }
 

@@ -16,6 +16,7 @@
 #include "src/testing/gate/checks.hpp"
 #include "src/testing/gate/known.hpp"
 #include "src/testing/gate/mechanism.hpp"
+#include "src/testing/gate/slow_recovery.hpp"
 #include "src/analysis/judgement/advice.hpp"
 #include "src/analysis/judgement/leniency.hpp"
 #include "src/analysis/judgement/violations.hpp"
@@ -240,7 +241,8 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
 std::string failure_in_survey(const run::RunRecord& record, Case one, const Config& config, const Origin* origin) {
   if (one.canary) return "";
   std::erase(one.expect.keeps, &kKafka);  // it takes a message for lost that final polls would have returned
-  const Run run = judge_run(record, 1, one, config, origin);
+  Run run = judge_run(record, 1, one, config, origin);
+  if (origin != nullptr && recovers_later(run, origin->scenario, one, config, origin->site)) return "";
   return exit_status_of(run.grade) == ExitStatus::violated ? run.what : "";
 }
 

@@ -17,6 +17,7 @@
 #include "src/support/json/members.hpp"
 #include "src/testing/gate/coded_texts.hpp"
 #include "src/testing/gate/evidence.hpp"
+#include "src/testing/gate/kept_secret.hpp"
 #include "src/testing/gate/known_entries.hpp"
 
 namespace clio::gate {
@@ -226,7 +227,7 @@ Result<ShardFile, std::string> ShardFile::open(const fs::path& folder) {
   if (file.path_ == kSelfTest) return file;
   Result<std::string, std::string> text = configuration_text((folder / "configuration.json").string());
   if (!text) return Unexpected(std::move(text).error());
-  file.configuration_ = std::move(text).value();
+  file.configuration_ = configuration_with_secrets(*text, file.path_);
   return file;
 }
 

@@ -120,7 +120,8 @@ class SubjectReader {
       const std::string text = value.is_boolean() ? value.dump() : setting_text(value, std::string(where).append(".").append(name));
       servers.choose.push_back(std::string(name).append("=").append(text));
     }
-    if (const std::string prefix = subject_.text("key_prefix"); !prefix.empty()) servers.key_prefix = prefix;
+    const std::string prefix = subject_.text("key_prefix");
+    if (!prefix.empty() || (subject_.find("key_prefix") != nullptr && servers.at.empty())) servers.key_prefix = prefix;
     return servers;
   }
 

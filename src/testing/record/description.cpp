@@ -77,8 +77,8 @@ std::string value_of(const TestDescription& test, const Setting& setting) {
 
 std::size_t operations_for_duration(const run::Scenario& config) {
   const run::Workload& workload = config.workload;
-  const double pause = std::max(static_cast<double>(workload.think) * (1 - workload.bursts), static_cast<double>(run::kMillisecond));
-  return workload.sessions * std::max<std::size_t>(1, static_cast<std::size_t>(static_cast<double>(config.duration) / pause));
+  return workload.sessions *
+         std::max<std::size_t>(1, static_cast<std::size_t>(static_cast<double>(config.duration) / mean_pause(workload)));
 }
 
 }  // namespace clio

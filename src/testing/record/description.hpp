@@ -107,6 +107,10 @@ struct TestDescription {
   [[nodiscard]] bool simulated() const { return runtime == RuntimeKind::sim; }
   /// True if the run fails when a server exits unexpectedly or does not recover.
   [[nodiscard]] bool judges_servers() const { return is(simulated() ? kStartedServers : kOwnServers); }
+  /// True if the user has set no limit on the time in which simulated servers must recover.
+  [[nodiscard]] bool may_wait_longer() const {
+    return simulated() && is(kStartedServers) && !given.fixed.contains("liveness") && !given.fixed.contains("recovery-limit");
+  }
   /// servers() requires that `what` contains a ServersToRun. of_store() requires that it contains a store::Setup.
   [[nodiscard]] const ServersToRun& servers() const { return std::get<ServersToRun>(what); }
   [[nodiscard]] store::RunConfig of_store() const { return {scenario, std::get<store::Setup>(what)}; }

@@ -40,9 +40,10 @@ std::string short_fault_list(const run::Faults& faults, RuntimeKind runtime, con
 
 }  // namespace
 
-std::string options_of(const TestDescription& test, const run::Scenario& usual, const std::string& scenario_file, Seed seed) {
+std::string options_of(const TestDescription& test, run::Scenario usual, const std::string& scenario_file, Seed seed) {
   const ServersToRun& servers = test.servers();
   const run::Scenario& config = test.scenario;
+  if (scenario_file.empty() && !config.faults.swarm && !config.plan) usual.duration = default_duration(config.workload, usual);
   std::string text;
   const auto add = [&text](std::string_view name, const std::string& value) {
     text += (text.empty() ? "--" : " --") + std::string(name) + " " + shell_quoted(value);

@@ -10,7 +10,7 @@ namespace clio {
 /// Returns the options of `clio record`, quoted for a shell: "--server 'node {id}' --client ./client --runtime sim --seed 7". The options
 /// include the seed, and each setting that differs from `usual`. `usual` must be the scenario stored in `scenario_file`, or the default
 /// scenario if `scenario_file` is empty. Passwords are not hidden.
-[[nodiscard]] std::string options_of(const TestDescription& test, const run::Scenario& usual, const std::string& scenario_file = {},
+[[nodiscard]] std::string options_of(const TestDescription& test, run::Scenario usual, const std::string& scenario_file = {},
                                      Seed seed = Seed::given);
 /// Returns a copy of the test in which the passwords in commands are replaced by ***.
 [[nodiscard]] TestDescription without_passwords(TestDescription test);

@@ -170,9 +170,11 @@ const Setting kSettings[] = {
     {"retry", "US", kTimers, kProtocol, "Resend an unanswered message after this time", CLIO_MICROSECONDS(p.options.timing.retry, 1)},
     {"attempt", "US", kTimers, kProtocol, "A client retries a request after this time", CLIO_MICROSECONDS(p.policy.attempt, 1)},
     {"deadline", "US", kLength, kWithWorkload, "A client gives up on an operation after this time", CLIO_MICROSECONDS(c.deadline, 1)},
-    {"duration", "US", kLength, kWithFaults, "Stop injecting faults after this time, or when all operations are done", CLIO_MICROSECONDS(c.duration, 0)},
+    {"duration", "US", kLength, kWithFaults, "Stop injecting faults after this time, or when all operations are done. The default grows with the workload", CLIO_MICROSECONDS(c.duration, 0)},
     {"settle", "US", kLength, kWithWorkload, "Pause between the last operation and the final reads", CLIO_MICROSECONDS(c.settle, 0)},
     {"liveness", "US", kLength, kWithWorkload, "Time limit for the store to respond and catch up after the faults have healed. The same limit applies to a client program's first response", CLIO_MICROSECONDS(c.liveness, 1)},
+    {"recovery-limit", "US", kLength, kStartedServers, "Wait up to this long for the servers to recover after the faults, if that is longer than --liveness. In the simulator, Clio waits up to 300s unless you set one of the two", CLIO_MICROSECONDS(c.recovery_limit, 0)},
+    {"warm-up", "US", kLength, kStartedServers, "Once the servers are ready, give them this long to form a cluster before the opening reads", CLIO_MICROSECONDS(c.warm_up, 0)},
 };
 
 #undef CLIO_READ
@@ -218,6 +220,17 @@ run::Scenario default_system_config() {
   return config;
 }
 
+run::Time default_duration(const run::Workload& workload, const run::Scenario& usual) {
+  constexpr double kSlowdown = 3;  // operations wait for faults to end
+  const auto calm_length = [](const run::Workload& one) { return static_cast<double>(one.operations / one.sessions) * mean_pause(one); };
+  const double more = kSlowdown * std::max(0.0, calm_length(workload) - calm_length(usual.workload));
+  return static_cast<run::Time>(std::min(static_cast<double>(usual.duration) + more, static_cast<double>(kForever)));
+}
+
+double mean_pause(const run::Workload& workload) {
+  return std::max(static_cast<double>(workload.think) * (1 - workload.bursts), static_cast<double>(run::kMillisecond));
+}
+
 std::optional<std::string> contradiction_in(const RunConfig& config) {
   const store::Entry& protocol = *config.protocol;
   const std::string name(protocol.id);
@@ -255,7 +268,8 @@ bool is_drawn(const run::Scenario& config, std::string_view setting) {
 }
 
 std::string options_of(const RunConfig& config, Seed seed) {
-  const RunConfig usual = default_config(*config.protocol);
+  RunConfig usual = default_config(*config.protocol);
+  if (!config.faults.swarm && !config.plan) usual.duration = default_duration(config.workload, usual);
   std::string text;
   for (const Setting& setting : settings()) {
     const std::string value = setting.get(config);

@@ -55,6 +55,11 @@ struct Setting {
 /// The workload and the times that a started system gets where nothing else is asked for: a failover takes seconds.
 [[nodiscard]] run::Scenario default_system_config();
 
+/// Returns how long faults continue if the user has not said so: as long as in the `usual` scenario, and longer for a longer workload.
+[[nodiscard]] run::Time default_duration(const run::Workload& workload, const run::Scenario& usual);
+/// Returns the mean time between two operations of a session in microseconds, if the store responds at once.
+[[nodiscard]] double mean_pause(const run::Workload& workload);
+
 /// What is wrong with a configuration as a whole (a mutant or read policy that the protocol has not, quorums above the number of nodes, ...).
 [[nodiscard]] std::optional<std::string> contradiction_in(const store::RunConfig& config);
 

@@ -222,6 +222,13 @@ std::vector<std::string> untried_families(const Coverage& coverage) {
 std::vector<std::string> untested_failures(const Coverage& coverage) {
   std::vector<std::string> all = untried_families(coverage);
   if (coverage.left_out.contains(kMissingKeys)) all.insert(all.begin(), "lost keys (no rule recognises a missing key)");
+  if (coverage.left_out.contains(kOtherReaders))
+    all.insert(all.begin(), "stale reads at followers or at a former leader (\"reads\" is \"primary\")");
+  std::vector<std::string> roles;
+  for (const auto& [what, runs] : coverage.left_out) {
+    if (what.starts_with(kUnaskedRole) && runs == coverage.runs) roles.push_back(what.substr(kUnaskedRole.size()));
+  }
+  if (!roles.empty()) all.push_back("direct reads from " + listed(roles, "or") + " (no client request went there)");
   return all;
 }
 

@@ -237,6 +237,17 @@ std::optional<Warning> why_untested(const Coverage& coverage, const Model& model
   return warning;
 }
 
+bool prevents_pass(const Warning& warning, const Coverage& coverage, std::span<const Model* const> keeps) {
+  const auto never_came = [](const auto& fault) { return fault.second.came == 0; };
+  const auto has_no_site = [](const auto& role) { return role.second.locks + role.second.others == 0; };
+  if (warning.code == "no-fault-met") return std::ranges::all_of(coverage.faults, never_came);
+  if (warning.code == "no-thread-held") return std::ranges::all_of(coverage.sites, has_no_site);
+  if (warning.code == "replica-unconfirmed") return std::ranges::count(keeps, &kEventual) > 0;
+  static const std::set<std::string> kCodes{"command-failed", "logs-unheard",    "no-overlap", "rule-forgot",
+                                            "rule-long-line", "rule-unreadable", "sdk-unheard"};
+  return kCodes.contains(warning.code);
+}
+
 std::string unreadable_assertions(const Coverage& coverage) {
   std::uint64_t count = 0;
   for (const auto& [line, times] : coverage.sdk_unreadable) count += times;

@@ -24,4 +24,8 @@ namespace clio::run {
 /// make clients send requests while no node can respond.
 [[nodiscard]] bool is_mostly_unanswered(const Coverage::Share& operations, bool had_rounds);
 
+/// True if this shortfall or remark means that Clio could not make a check, or inject a fault, that the user has asked for. A case then has
+/// no verdict, because a broken store would have passed too.
+[[nodiscard]] bool prevents_pass(const Warning& warning, const Coverage& coverage, std::span<const Model* const> keeps);
+
 }  // namespace clio::run

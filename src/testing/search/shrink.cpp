@@ -187,7 +187,6 @@ std::optional<RunRecord> keep_smallest(const Subject& subject, const Scenario& s
   site.folder = folder / "smallest";
   site.keep = Site::Keep::everything;
   site.wanted = &wanted;
-  site.captures = true;
   // After a signal the run gets only a moment. Its scenario is written first, so that is kept in any case.
   site.stop = [&options, until = std::optional<std::chrono::steady_clock::time_point>()]() mutable {
     if (!until && options.site.stopped()) until = std::chrono::steady_clock::now() + kSmallestAfterSignal;

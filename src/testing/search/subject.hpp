@@ -57,7 +57,7 @@ struct Site {
   std::uint64_t first_seed = 1;                         ///< a failing calibration run is reported under this seed
   std::function<void(const RunRecord&)> surveyed = {};  ///< prepare() calls it for each calibration run without a finding
   std::function<bool(const Finding&)> is_known = {};    ///< true if a `known` entry matches a finding of a calibration run
-  bool captures = false;                                ///< if true, the network traffic of simulated servers is saved too
+  bool captures = false;                                ///< if true, the network traffic of a smallest run is saved too
   bool skips_checks = false;                            ///< if true, the server file's `finally` commands are not run
 
   [[nodiscard]] bool stopped() const { return stop && stop(); }
@@ -136,6 +136,8 @@ class Subject {
   }
   /// Generates the scenario for a seed. The scenario does not list operations or faults yet; the run generates them.
   [[nodiscard]] virtual Scenario draw(std::uint64_t seed) const { return {.seed = seed}; }
+  /// From now on, the scenario of this seed gives the servers kLongestRecovery to recover.
+  virtual void wait_longer_in(std::uint64_t /*seed*/) const {}
   /// Executes a run. A failure, a hang or invalid output is returned as a finding in the record. A scenario that has a plan is saved with
   /// the run's files.
   [[nodiscard]] virtual RunRecord run(const Scenario& scenario, const Site& site) const = 0;

@@ -26,9 +26,16 @@ std::string unmatched_text(const Coverage& coverage) {
     const auto& [field, response] = *coverage.changed_fields.begin();
     if (field == kLikeSuccess) {
       return "the response " + shell_quoted(response) +
-             " resembles an acknowledgement or a value, but matches no rule. If it reports a result, pass it to clio try as --acknowledged "
+             " resembles an acknowledgement or a value, but no rule says what it means. If it reports a result, pass it to clio try as "
+             "--acknowledged "
              "or --value, together with the present rules of that kind. If it guarantees nothing, pass it as --unknown. You can also add "
              "it to the gate's rules";
+    }
+    if (field == kLikeMissing) {
+      return "a read returned " + shell_quoted(response) +
+             ", which may mean that the store has lost the value. If it means that the key has no value, pass it to clio try as --missing, "
+             "together with the present rules of that kind. If it guarantees nothing, pass it as --unknown. You can also add it to the "
+             "gate's rules";
     }
     if (field == kOtherValue) {
       return "a read returned an empty value, or one that no client wrote: " + shell_quoted(response) +

@@ -20,7 +20,7 @@ std::string CommandSubject::filled_in(std::string command, std::uint64_t seed, c
 
 RunRecord CommandSubject::run(const Scenario& scenario, const Site& site) const {
   const Result<Ending, RunRecord> end = run_shell(filled_in(command_, scenario.seed, shell_quoted(site.folder.string())), site);
-  hide_secrets_in_output(site.folder / kOutputFile, command_);
+  Secrets(command_).hide_in_files(site.folder / kOutputFile);
   if (!end || !end->has_status(0)) return end ? failed_command(*end) : end.error();
   RunRecord record = stored(site.folder / traits().files.history, reading());
   if (record.history) record.remarks = notes_of(record.history->header());

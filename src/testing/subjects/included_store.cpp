@@ -105,7 +105,8 @@ RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) c
                        .invariants = made.broken.empty(),
                        .staleness = reading().staleness},
                       config};
-    if (site.wanted != nullptr) header.about = file.about = "The smallest run that reproduces this failure: " + site.wanted->what + ".";
+    if (site.wanted != nullptr && !is_of_survey(scenario))  // the first run of that scenario had no such sentence
+      header.about = file.about = "The smallest run that reproduces this failure: " + site.wanted->what + ".";
     if (site.wanted != nullptr && site.wanted->grade == Grade::violated) file.expect.emplace_back(site.wanted->model, false);
     add_expectations(header, file);
     write_file(site.folder / file_of(scenario), scenario_json(file));

@@ -119,7 +119,7 @@ RunRecord MaelstromNodes::run_apart(const Scenario& scenario, const Site& site) 
     replace_all(output, site.folder.string() + "/", "");
     write_file(site.folder / kOutputFile, output);
     for (const fs::path& file : fs::recursive_directory_iterator(site.folder)) {
-      if (file.filename() != "history.edn" && file.filename() != "scenario.json") hide_secrets_in_output(file, options_);
+      if (file.filename() != "history.edn" && file.filename() != "scenario.json") Secrets(options_).hide_in_files(file);
     }
   }
   std::optional<RunRecord> told = read_record(handed / "record.json");
@@ -168,7 +168,7 @@ std::optional<std::string> MaelstromNodes::refusal(const Site& site) const {
   const Result<Ending, RunRecord> end =
       run_shell("clio=" + shell_quoted(site.program) + "; eval " + shell_quoted(command(1, " --dry-run", options_)), dry);
   if (end && end->has_status(0)) return std::nullopt;
-  hide_secrets_in_output(folder / kOutputFile, options_);
+  Secrets(options_).hide_in_files(folder / kOutputFile);
   std::string said = output_end(folder / kOutputFile);
   if (said.starts_with("clio: ")) said.erase(0, std::string_view("clio: ").size());
   return !said.empty() ? said.substr(0, said.size() - 1) : end ? end->text() : end.error().findings.front().what;
@@ -209,7 +209,7 @@ void MaelstromNodes::report_smallest(const fs::path& folder, std::uint64_t seed)
   const maelstrom::Test shown = with_seed(test(), seed);
   const auto judged = [&](const fs::path& of) { return judged_again(shown, usable(maelstrom::read_stored_run(of)).run, of); };
   store_page(folder, shown, judged(folder), judged(folder / "smallest"));
-  hide_secrets_in_output(folder / "report.html", options_);
+  Secrets(options_).hide_in_files(folder / "report.html");
   for (const char* file : {kOutputFile, "jepsen.log", "report.html"}) fs::remove(folder / "smallest" / file);
 }
 

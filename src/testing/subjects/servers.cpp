@@ -6,9 +6,8 @@
 
 #include "adapters/input/temporary.hpp"
 #include "adapters/text/shell_word.hpp"
-#include "src/simulator/servers/server_file.hpp"
+#include "src/simulator/servers/run_secrets.hpp"
 #include "src/simulator/servers/system_run.hpp"
-#include "src/support/text/secrets.hpp"
 #include "src/testing/record/replay_options.hpp"
 #include "src/testing/search/file_text.hpp"
 #include "src/testing/search/output_end.hpp"
@@ -85,7 +84,8 @@ Order ServersSubject::order_of(const Scenario& scenario, const Site& site, const
               .outputs = {.history = folder / files.history, .record = data / "record.json"}};
   if (!servers().are_started()) return order;
   order.outputs.folder = data;
-  if (site.captures && traits().repeats) order.outputs.pcap = folder / files.capture;
+  if (site.captures && site.keep == Site::Keep::everything && scenario.plan && traits().repeats)
+    order.outputs.pcap = folder / files.capture;
   order.skips_checks = site.skips_checks;
   order.stops_at_exit = may_stop_at_exit(site);
   if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))
@@ -175,10 +175,7 @@ void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& 
 
   if (!fs::is_directory(data / "logs")) return;
   fs::copy(data / "logs", folder / traits().files.logs, fs::copy_options::recursive | fs::copy_options::overwrite_existing);
-  // `clio record` hides the passwords in its logs only when it ends well, and not in a run from a snapshot.
-  const ServersToRun& run = servers();
-  const Result<std::string, std::string> commands = run.has_file() ? server_file_text(run) : run.server + run.system;
-  hide_secrets_in_logs(folder / traits().files.logs, {run.client, run.api, run.first_server, commands ? *commands : ""});
+  secrets_of(servers()).hide_in_files(folder / traits().files.logs);  // a run from a snapshot, or one that was killed, has not done so
 }
 
 Result<Scenario, std::string> ServersSubject::scenario_in(std::string_view text, std::uint64_t /*seed*/) const {

@@ -22,6 +22,7 @@ class ServersSubject final : public Subject {
   [[nodiscard]] Scenario draw(std::uint64_t seed) const override { return worlds_.draw(seed); }
   /// Executes one run, hides passwords in the run's files, and removes the servers' data. If `clio record` aborted the run, the returned
   /// record has a finding whose `remark` is the error message.
+  void wait_longer_in(std::uint64_t seed) const override { worlds_.wait_longer_in(seed); }
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
   [[nodiscard]] std::unique_ptr<KeptSnapshots> snapshots(std::size_t starts) const override;
   [[nodiscard]] bool shares_starts() const override { return worlds_.seeds_per_start() > 1; }

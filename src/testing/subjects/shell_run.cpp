@@ -13,7 +13,6 @@
 #include "adapters/input/temporary.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/simulator/runtime/stop_on_signal.hpp"
-#include "src/support/text/secrets.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/search/file_text.hpp"
 
@@ -113,21 +112,6 @@ Result<Ending, RunRecord> run_order(const Order& order, const Site& site, Runs r
 
 RunRecord failed_command(const Ending& ending) {
   return {.findings = {{.grade = Grade::not_run, .what = "the command " + ending.text(), .ending = ending}}};
-}
-
-void hide_secrets_in_output(const std::filesystem::path& output, std::string_view command) {
-  const Secrets secrets(command);
-  std::error_code unknown;
-  if (secrets.empty() || !std::filesystem::is_regular_file(output, unknown)) return;
-  const std::string text = secrets.hidden_in(file_text(output));
-  std::ofstream(output, std::ios::binary | std::ios::trunc) << text;
-}
-
-void hide_secrets_in_logs(const std::filesystem::path& folder, const std::vector<std::string>& commands) {
-  std::error_code none;
-  for (const std::filesystem::path& log : std::filesystem::directory_iterator(folder, none)) {
-    for (const std::string& command : commands) hide_secrets_in_output(log, command);
-  }
 }
 
 }  // namespace clio::run

@@ -65,9 +65,4 @@ using Listener = std::function<bool(std::string_view bytes)>;
 /// Returns the record of a run whose command exited unexpectedly.
 [[nodiscard]] RunRecord failed_command(const Ending& ending);
 
-/// Rewrites a command's output file, replacing every password from the command by ***.
-void hide_secrets_in_output(const std::filesystem::path& output, std::string_view command);
-/// Calls hide_secrets_in_output() for each file in a directory. The directory need not exist.
-void hide_secrets_in_logs(const std::filesystem::path& folder, const std::vector<std::string>& commands);
-
 }  // namespace clio::run

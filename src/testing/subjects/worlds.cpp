@@ -10,6 +10,7 @@
 #include "src/simulator/run/same_past.hpp"
 #include "src/simulator/run/time_scale.hpp"
 #include "src/store/run/settling.hpp"
+#include "src/testing/record/replay_options.hpp"
 
 namespace clio::run {
 namespace {
@@ -86,6 +87,9 @@ TestDescription Worlds::of_seed(std::uint64_t seed) const {
     config.nodes = nodes_in(config.roles);
   }
   if (test_.given.fills_duration) config.workload.operations = operations_for_duration(config);
+  if (const std::lock_guard lock(slow_seeds_mutex_); slow_seeds_.contains(seed)) config.recovery_limit = kLongestRecovery;
+  if (!config.faults.swarm && !config.plan && !fixed_.contains("duration"))
+    config.duration = default_duration(config.workload, test_.is(kProtocol) ? Scenario() : default_scenario(test_));
   if (!config.faults.swarm) return test;
   config.faults.swarm->scale = scale_;
   if (scale_min_ != 0) config.faults.swarm->scale_min = scale_min_;
@@ -112,6 +116,11 @@ TestDescription Worlds::of_seed(std::uint64_t seed) const {
     protocol->options.snapshot_every = static_cast<std::size_t>(Random(seed).fork(kChoices).fork(hash_of("snapshot-every")).across(2, 200));
   config.settle = std::max(config.settle, store::settling_time(test.of_store()));
   return test;
+}
+
+void Worlds::wait_longer_in(std::uint64_t seed) const {
+  const std::lock_guard lock(slow_seeds_mutex_);
+  slow_seeds_.insert(seed);
 }
 
 Scenario Worlds::draw(std::uint64_t seed) const {

@@ -4,6 +4,7 @@
 #include <functional>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,8 @@ class Worlds {
   [[nodiscard]] TestDescription of_seed(std::uint64_t seed) const;
   /// Generates the scenario for a seed; see Subject::draw().
   [[nodiscard]] Scenario draw(std::uint64_t seed) const;
+  /// See Subject::wait_longer_in().
+  void wait_longer_in(std::uint64_t seed) const;
   /// Returns a copy of the test that uses this scenario. The settings that are not part of a scenario are generated from the scenario's
   /// seed.
   [[nodiscard]] TestDescription of(const Scenario& scenario) const;
@@ -67,6 +70,8 @@ class Worlds {
   const TestDescription test_;
   mutable SettingNames fixed_;  ///< settings that the swarm must not vary: the user set them, or the subject does not support them
   mutable std::once_flag surveyed_;
+  mutable std::mutex slow_seeds_mutex_;
+  mutable std::set<std::uint64_t> slow_seeds_;
   mutable Time scale_, scale_min_ = 0;
   mutable Time slowest_ = 0;                  ///< the longest time that a disk sync may take; 0 if not measured
   mutable std::optional<bool> suits_rounds_;  ///< whether rounds are a good way to test the subject, if known

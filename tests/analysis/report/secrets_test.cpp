@@ -10,6 +10,23 @@
 namespace clio {
 namespace {
 
+TEST(SecretsOfCommands, IncludeEveryHeaderThatIsNotRoutine) {
+  const Secrets api(
+      R"({"headers":["Accept: text/plain","Cookie: id=abcdef1; x=$2y$ghijkl","X-Client: c{client_id}","A: b {env.C}"],"a":"b: c"})");
+  EXPECT_EQ(api.command(), R"({"headers":["Accept: text/plain","Cookie: ***","X-Client: c{client_id}","A: b {env.C}"],"a":"b: c"})");
+  EXPECT_EQ(api.hidden_in("abcdef1, $2y$ghijkl and %242y%24ghijkl"), "***, *** and ***");
+  EXPECT_EQ(Secrets(R"(curl -H 'X-Key: abc-{key}' -H "X-Id: $ID")").command(), R"(curl -H 'X-Key: ***{key}' -H "X-Id: $ID")");
+  EXPECT_TRUE(Secrets("GET /kv?token={env.TOKEN}").empty());
+}
+
+TEST(SecretsOfCommands, AreHiddenEvenIfATextEndsInTheMiddleOfOne) {
+  Secrets secrets;
+  secrets.add_value("long-secret");
+  secrets.add_value("info");
+  EXPECT_EQ(secrets.hidden_in("info: cookie long-sec..."), "info: cookie ***...");
+  EXPECT_EQ(secrets.hidden_in("long-seat"), "long-seat");
+}
+
 TEST(SecretsOfCommands, AreHiddenHoweverTheyAreWritten) {
   const std::vector<std::pair<std::string, std::string>> cases{
       {"postgres --connection password=hunter2", "postgres --connection password=***"},

@@ -62,20 +62,20 @@ class RecordSafety : public testing::Test {
   const std::string client_ = "sh " + folder_.write("client.sh", kFolderClient) + " " + (folder_ / "store");
 };
 
-TEST_F(RecordSafety, WarnsBeforeItOverwritesAForeignValue) {
+TEST_F(RecordSafety, WithAnEmptyPrefixWarnsBeforeItOverwritesAForeignValue) {
   (void)folder_.write("store/k0", "\"Alice\"");
-  const Said said = record("");
+  const Said said = record("", {"--key-prefix", ""});
   EXPECT_EQ(said.status, 0) << said.text;
   EXPECT_LT(said.text.find("warning: this run overwrites values that Clio did not write: k0 (\"Alice\")"), said.text.find("writing"))
       << said.text;
-  const Said again = record("");
+  const Said again = record("", {"--key-prefix", ""});
   EXPECT_EQ(again.text.find("warning"), std::string::npos) << again.text;
   EXPECT_NE(again.text.find("that an earlier run probably wrote: k0"), std::string::npos) << again.text;
 }
 
 TEST_F(RecordSafety, WarnsOfAKeyThatCannotBeRead) {
   std::filesystem::create_directory(folder_ / "store/k0");
-  const Said said = record("", {"--final-reads", "no"});
+  const Said said = record("", {"--final-reads", "no", "--key-prefix", ""});
   EXPECT_LT(said.text.find("warning: this run overwrites keys that could not be read: k0"), said.text.find("writing")) << said.text;
 }
 
@@ -85,7 +85,7 @@ TEST_F(RecordSafety, APrefixLeavesOtherKeysAlone) {
   EXPECT_EQ(said.status, 0) << said.text;
   EXPECT_EQ(said.text.find("overwrites"), std::string::npos) << said.text;
   EXPECT_EQ(content_of(mine), "\"Alice\"");
-  EXPECT_EQ(content_of(folder_ / "store/test-k0"), "4\n");
+  EXPECT_NE(content_of(folder_ / "run.jsonl").find(R"("key":"test-k0-)"), std::string::npos);
 }
 
 TEST_F(RecordSafety, APasswordIsInNoHistoryAndNoMessage) {
@@ -117,12 +117,13 @@ TEST_F(RecordSafety, APasswordIsNowhereInAGatesEvidence) {
   EXPECT_EQ(all.find("hunter2"), std::string::npos) << all.substr(all.find("hunter2") - 100, 200);
 }
 
-TEST_F(RecordSafety, AGateTakesAPrefixAndReportsWhatItOverwrote) {
+TEST_F(RecordSafety, AGateOverwritesKeysOnlyWithAnEmptyPrefixAndReportsThat) {
   const std::string mine = folder_.write("store/k0", "\"Alice\"");
-  (void)folder_.write("store/test-k0", "\"Bob\"");
-  const Said said = gate(R"({"name": "client", "keeps": ["linearizable"], "key_prefix": "test-", "client": ")" + client_ + "\"}");
+  const std::string subject = R"({"name": "client", "keeps": ["linearizable"], "client": ")" + client_ + "\"";
+  EXPECT_EQ(gate(subject + "}").status, 0);
   EXPECT_EQ(content_of(mine), "\"Alice\"");
-  EXPECT_NE(said.text.find("(\"Bob\")"), std::string::npos) << said.text;
+  const Said said = gate(subject + R"(, "key_prefix": ""})");
+  EXPECT_NE(said.text.find("(\"Alice\")"), std::string::npos) << said.text;
 }
 
 }  // namespace

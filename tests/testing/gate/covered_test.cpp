@@ -90,7 +90,7 @@ TEST_F(CoveredGate, NeverPassesOverALineOfTheSdk) {
   EXPECT_EQ(gate(), 3) << said();
   for (const std::string& text : {std::string(), "{\"antithesis_sdk\":{}}\n" + broken_always("{}").substr(0, 50)}) {
     write_to_sdk(text);
-    ASSERT_EQ(gate(), 0) << said();
+    ASSERT_EQ(gate(), 3) << said();
     EXPECT_TRUE(warns("sdk-unheard")) << said();
   }
   write_to_sdk("{\"antithesis_sdk\":{}}\n");
@@ -101,7 +101,7 @@ TEST_F(CoveredGate, NeverPassesOverALineOfTheSdk) {
 TEST_F(CoveredGate, HearsWhatTheCLibraryWouldBuffer) {
   subject()["fail_on"] = {"two leaders"};
   begin_with("true");
-  ASSERT_EQ(gate(), 0) << said();
+  ASSERT_EQ(gate(), 3) << said();
   EXPECT_TRUE(warns("logs-unheard")) << said();
   begin_with("{ (echo two leaders; exec sleep 1000) | sed s/x/y/ & }");
   EXPECT_EQ(gate(), 1) << said();

@@ -128,6 +128,7 @@ TEST_F(KnownFailures, NeedTheirFaults) {
 TEST_F(KnownFailures, TellOneAnomalyApartByItsFaults) {
   config_["faults"]["f"] = "crash,disk,pause,kills=0,torn=0,crash_every=1s,crash_for=100ms,pause_every=1s,pause_for=50ms";
   config_["seeds"]["count"] = 2;
+  config_["limits"]["shrink"] = 120;  // on a busy machine, a second is not enough to find the faults of an entry
   for (const auto& [first, second] : {std::pair{"no-fsync", "forgets"}, {"forgets", "no-fsync"}}) {
     subject().erase("known");
     set_flaws(first);

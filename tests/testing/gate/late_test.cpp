@@ -111,10 +111,10 @@ TEST_F(LateUpdates, AreSeenAtAReplicaThatANewClientAsksAgain) {
   EXPECT_EQ(late().unconfirmed, std::set<std::string>());
 }
 
-TEST_F(LateUpdates, WarnOfAReplicaThatCannotBeAskedAgain) {
+TEST_F(LateUpdates, HaveNoVerdictIfALateReplicaCannotBeAskedAgain) {
   for (const char* moves : {"for-good", "proxy"}) {
     use_replica(moves, 8);
-    ASSERT_EQ(gate(), 0) << said();
+    ASSERT_EQ(gate(), 3) << said();
     EXPECT_TRUE(has_said("some updates became visible late, and no final read reached n1 after that")) << said();
   }
 }

@@ -48,7 +48,7 @@ TEST_F(GateOfRules, JudgesNoLineThatACrashHasCutOffAndNamesARuleThatMatchedNothi
 TEST_F(GateOfRules, SaysThatLinesWithoutADecimalNumberWereNotJudged) {
   set_server("echo index 9; echo index 1f; echo index 1a");
   subject()["never_falls"] = {"/index ([0-9a-f]+)/"};
-  ASSERT_EQ(gate(), 0) << said();
+  ASSERT_EQ(gate(), 3) << said();
   EXPECT_TRUE(has_said("skipped some lines")) << said();
 }
 

@@ -75,6 +75,7 @@ TEST_F(Rejoining, IsNotAskedOfAStoreThatNeedsANodeAnyway) {
   set_flaws("");
   subject()["client"] = "exec /usr/bin/python3 -S tiny_store.py client {ports[0]}";
   config_["faults"]["f"] = "swarm,scale=500ms,slowest=1ms";
+  config_["seeds"]["count"] = 2;  // the first seed aims its faults at messages between nodes, and these nodes send none
   config_["workloads"]["w"].update({{"object", "register"}, {"cas-ratio", 0}});
   ASSERT_EQ(gate(), 0) << said();
   EXPECT_EQ(result().cases.at(0).coverage.rejoined.asked, 0U);

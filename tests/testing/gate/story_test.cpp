@@ -110,7 +110,7 @@ TEST_F(GateOfTellingStore, MarksUnusualLinesAndTellsEachRunByItself) {
   config_["subjects"][1].update({{"name", "tripping"}, {"server", server("trips")}});
   ASSERT_EQ(gate(), 1) << said();
   const Failure failed = result().cases.at(1).failures.at(0);
-  EXPECT_TRUE(std::filesystem::exists(latest() / failed.folder / "smallest.pcapng"));
+  EXPECT_FALSE(std::filesystem::exists(latest() / failed.folder / "smallest.pcapng"));
   const std::vector<json> runs = documents_of_page(text_of(latest() / failed.folder / "report.html"));
   ASSERT_EQ(runs.size(), 2U);
   EXPECT_TRUE(failed.what.ends_with(runs[0]["story"]["failures"].back()["text"].get<std::string>())) << failed.what;

@@ -292,14 +292,15 @@ TEST(Signs, EndALeadOnlyByWhatTheLeaderSaysOfItself) {
 }
 
 TEST(Signs, TellTheWordsOfALeaderFromThoseOfItsFollowers) {
-  for (const char* line : {"raft2023/11/14 INFO: 8e9e05c5 became leader at term 2", "[INFO]  raft: entering leader state: leader=x",
-                           "LEADING - LEADER ELECTION TOOK - 12 MS", "Failover election won: I'm the new master.",
-                           "INFO Raft leader elected term=3", "node 2 was elected as the leader"})
-    EXPECT_TRUE(claims_lead(line)) << line;
   for (const char* line :
-       {"raft.node: 91bc3c39 elected leader 8e9e05c5 at term 2", "FOLLOWING - LEADER ELECTION TOOK - 12 MS", "became follower",
-        "failed to become leader", "will never become leader", "no cluster leader", "stream leader is unknown",
-        "Insufficient remaining votes to become leader", "waiting for state machine catchup on becoming leader: OFF"})
+       {"raft2023/11/14 INFO: 8e9e05c5 became leader at term 2", "[INFO]  raft: entering leader state: leader=x",
+        "LEADING - LEADER ELECTION TOOK - 12 MS", "Failover election won: I'm the new master.", "INFO Raft leader elected term=3",
+        "node 2 was elected as the leader", "level=info event=leader_elected id=1 term=2", "msg=became_leader"})
+    EXPECT_TRUE(claims_lead(line)) << line;
+  for (const char* line : {"raft.node: 91bc3c39 elected leader 8e9e05c5 at term 2", "FOLLOWING - LEADER ELECTION TOOK - 12 MS",
+                           "became follower", "failed to become leader", "will never become leader", "event=leader_elected leader=2",
+                           "New leader elected", "leader elected: n1", "no cluster leader", "stream leader is unknown",
+                           "Insufficient remaining votes to become leader", "waiting for state machine catchup on becoming leader: OFF"})
     EXPECT_FALSE(claims_lead(line)) << line;
 }
 

@@ -1,0 +1,68 @@
+// The output of `docker compose config` does not say where a value came from. So a value counts as public only if the Compose files contain
+// it. The variables are also looked up one by one, because a server may log just the password of an interpolated connection string.
+//
+// Tested by tests/simulator/images/variables_test.py.
+#include "src/simulator/compose/variables.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+
+#include "adapters/json/configuration_text.hpp"
+#include "src/support/text/regex.hpp"
+#include "src/support/text/replace_all.hpp"
+
+namespace clio::compose {
+namespace {
+
+std::string text_if_readable(const std::filesystem::path& file) {
+  const Result<std::string, std::string> text = configuration_text(file.string());
+  return text ? *text : "";
+}
+
+/// The syntax is that of "Env_file format" in the Compose specification. A value may be quoted, or be followed by a comment.
+std::vector<std::string> values_in_env_file(const std::filesystem::path& file) {
+  static const Regex kName(R"((^|\n)[ \t]*(export[ \t]+)?[\w.-]+[ \t]*[=:][ \t]*)");
+  const std::string text = text_if_readable(file);
+  std::vector<std::string> values;
+  std::size_t begin = 0;
+  for (const Regex::Match& name : kName.matches_in(text)) {
+    begin = text.find(name[0], begin) + name[0].size();
+    if (text[begin] == '"' || text[begin] == '\'') {
+      values.push_back(text.substr(begin + 1, text.find(text[begin], begin + 1) - begin - 1));
+      continue;
+    }
+    const std::string value = text.substr(begin, std::min(text.find('\n', begin), text.find(" #", begin)) - begin);
+    values.push_back(value.substr(0, value.find_last_not_of(" \t\r") + 1));
+  }
+  return values;
+}
+
+}  // namespace
+
+OutsideValues::OutsideValues(const Request& request, const std::string& translation) {
+  for (const std::string& file : request.files) files_ += text_if_readable(file) + "\n";
+  replace_all(files_, "$$", "$ ");
+  for (const Regex::Match& reference : Regex(R"(\$\{?([A-Za-z_]\w*))").matches_in(files_)) {
+    if (const char* const value = std::getenv(reference[1].c_str())) values_.emplace_back(value);
+  }
+  for (const std::filesystem::path& folder : {std::filesystem::path(request.files.front()).parent_path(), std::filesystem::path()})
+    std::ranges::copy(values_in_env_file(folder / ".env"), std::back_inserter(values_));
+  const nlohmann::json leaves = nlohmann::json::parse(translation, nullptr, false).flatten();
+  for (const auto& [path, leaf] : leaves.items()) {
+    if (leaf.is_string() && path.find("/environment/") != std::string::npos) values_.push_back(leaf);
+  }
+  // A value such as a service's name is public, and hiding it would garble the reports.
+  std::erase_if(values_, [this](const std::string& value) { return files_.find(value) != std::string::npos; });
+}
+
+bool OutsideValues::may_be_in(const std::string& path, const std::string& text) const {
+  static const Regex kSetting("/(command|entrypoint|healthcheck|user|working_dir)(/[0-9]+)?$");
+  if (path.find("/environment/") == std::string::npos) return !kSetting.matches_in(path).empty() && files_.find(text) == std::string::npos;
+  const std::string name = path.substr(path.rfind('/') + 1);
+  const auto is_defined_with = [&](const char* sign) { return files_.find(name + sign + text) != std::string::npos; };
+  return std::ranges::none_of(std::array{"=", ": ", ": \"", ": '", "\": \""}, is_defined_with);
+}
+
+}  // namespace clio::compose

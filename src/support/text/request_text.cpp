@@ -1,0 +1,80 @@
+// Tested by tests/analysis/report/secrets_test.cpp.
+#include "src/support/text/request_text.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <cstdlib>
+
+#include "src/support/text/regex.hpp"
+
+namespace clio {
+namespace {
+
+bool is_routine_request_header(std::string_view name) {
+  static constexpr std::array kNames{"accept",     "accept-charset",   "accept-encoding", "accept-language", "cache-control",
+                                     "connection", "content-encoding", "content-length",  "content-type",    "expect",
+                                     "host",       "pragma",           "user-agent"};
+  const auto is_same_letter = [](unsigned char written, unsigned char known) { return std::tolower(written) == known; };
+  return std::ranges::any_of(kNames, [&](std::string_view known) { return std::ranges::equal(name, known, is_same_letter); });
+}
+
+}  // namespace
+
+std::map<std::string, std::optional<std::string>> variables_in(std::string_view text) {
+  std::map<std::string, std::optional<std::string>> variables;
+  for (std::size_t at = text.find(kVariablePlaceholder); at != std::string_view::npos; at = text.find(kVariablePlaceholder)) {
+    text.remove_prefix(at + kVariablePlaceholder.size());
+    const std::string name(text.begin(), std::ranges::find_if(text, [](unsigned char c) { return std::isalnum(c) == 0 && c != '_'; }));
+    if (name.empty() || !text.substr(name.size()).starts_with('}')) continue;
+    const char* const value = std::getenv(name.c_str());
+    variables[name] = value == nullptr ? std::nullopt : std::optional<std::string>(value);
+  }
+  return variables;
+}
+
+bool is_header(std::string_view text) {
+  const std::size_t colon = text.find(':');
+  return colon != std::string_view::npos && text.find_first_of("\r\n") == std::string_view::npos;
+}
+
+void for_each_secret_of_header(std::string_view header, const std::function<void(std::size_t begin, std::size_t size)>& visit) {
+  constexpr std::size_t kBesidePlaceholderMin = 4;  // the "c" of "c{client_id}" is not a secret
+  if (!is_header(header) || header.find(kVariablePlaceholder) != std::string_view::npos) return;
+  if (is_routine_request_header(header.substr(0, header.find(':')))) return;
+  static const Regex kPlaceholder(R"(\{((key|value|expected)(64)?|length|request_id|client_id|address|addresses|host|port)\})");
+  std::size_t begin = std::min(header.find_first_not_of(" \t", header.find(':') + 1), header.size());
+  const std::vector<Regex::Match> placeholders = kPlaceholder.matches_in(std::string(header.substr(begin)));
+  for (const Regex::Match& placeholder : placeholders) {
+    const std::size_t end = header.find(placeholder[0], begin);
+    if (end - begin >= kBesidePlaceholderMin) visit(begin, end - begin);
+    begin = end + placeholder[0].size();
+  }
+  if (header.size() - begin >= (placeholders.empty() ? 1 : kBesidePlaceholderMin)) visit(begin, header.size() - begin);
+}
+
+std::string header_with_secrets_replaced(const std::string& header,
+                                         const std::function<std::string(const std::string& secret)>& replacement) {
+  std::string replaced;
+  std::size_t copied = 0;
+  for_each_secret_of_header(header, [&](std::size_t begin, std::size_t size) {
+    replaced.append(header, copied, begin - copied).append(replacement(header.substr(begin, size)));
+    copied = begin + size;
+  });
+  return replaced.append(header, copied);
+}
+
+/// RFC 3986, section 2.3, lists the characters that need no encoding.
+std::string percent_encoded(const std::string& text) {
+  std::string encoded;
+  for (const unsigned char c : text) {
+    if (std::isalnum(c) != 0 || c == '-' || c == '.' || c == '_' || c == '~') {
+      encoded += static_cast<char>(c);
+    } else {
+      encoded += {'%', "0123456789ABCDEF"[c / 16], "0123456789ABCDEF"[c % 16]};
+    }
+  }
+  return encoded;
+}
+
+}  // namespace clio

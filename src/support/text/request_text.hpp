@@ -1,0 +1,30 @@
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+// The parts of request templates and HTTP headers that may be secret (docs/try.md).
+namespace clio {
+
+inline constexpr std::string_view kVariablePlaceholder = "{env.";
+
+/// Returns each NAME for which the text has the placeholder {env.NAME}, with the value of that environment variable if it is set.
+[[nodiscard]] std::map<std::string, std::optional<std::string>> variables_in(std::string_view text);
+
+/// True for "Name: value".
+[[nodiscard]] bool is_header(std::string_view text);
+/// Calls `visit` with the position and length of each part of the header that may be secret, from left to right. That is the whole value,
+/// except for placeholders such as {key}. A routine header such as Accept has no secret, and neither has a header with {env.NAME}.
+void for_each_secret_of_header(std::string_view header, const std::function<void(std::size_t begin, std::size_t size)>& visit);
+/// Returns the header with each of these parts replaced by the result of `replacement`.
+[[nodiscard]] std::string header_with_secrets_replaced(const std::string& header,
+                                                       const std::function<std::string(const std::string& secret)>& replacement);
+
+/// Encodes the text for a URL or a form.
+[[nodiscard]] std::string percent_encoded(const std::string& text);
+
+}  // namespace clio
