@@ -25,7 +25,7 @@ enum class Visibility : std::uint8_t {
 
 /// What arb must extend (its closure over all operations, restricted to what arb orders).
 enum class Base : std::uint8_t {
-  real_time,             ///< wr ∪ rt, and so within a key unless Header::only_real_time is set
+  real_time,             ///< wr ∪ rt, and so unless Header::only_real_time is set
   causal,                ///< so ∪ wr
   session_order,         ///< so
   causal_and_real_time,  ///< so ∪ wr ∪ rt
@@ -119,10 +119,10 @@ extern const Model kConflictSerializable, kViewSerializable;
 struct Implication {
   const Model* stronger;
   const Model* weaker;
-  bool needs_gaps;  ///< only where each process's operations are separated in real time (so within rt)
+  bool needs_gaps;  ///< always false: no implication depends on gaps between operations
 };
 [[nodiscard]] std::span<const Implication> implications();
-/// The reflexive, transitive closure; implications that need gaps are used only if `gaps`.
+/// The reflexive, transitive closure. `gaps` has no effect.
 [[nodiscard]] bool implies(const Model& stronger, const Model& weaker, bool gaps = true);
 
 }  // namespace clio
