@@ -61,8 +61,8 @@ bool contains_any_of(std::string_view text, std::initializer_list<std::string_vi
 
 /// The plain name of a column without the objects around it, between blanks.
 std::string innermost_name(std::string_view column) {
-  return " " + plain_word(column.substr(column.rfind('.') + 1)) + " ";
-}  // npos + 1 is 0
+  return " " + plain_word(column.substr(column.rfind('.') + 1)) + " ";  // npos + 1 is 0
+}
 
 }  // namespace
 
@@ -122,17 +122,25 @@ bool leaves_outcome_open(std::string_view text) {
                       {"refused", "unreachable", "notconnect", "toconnect", "dialtcp", "lockwait", "locktimeout", "statementtimeout"}))
     return false;
   return says_no_answer(text) ||
-         contains_any_of(text, {"noresponse", "noreply", "lostconnection", "closednetworkconnection", "hangup", "epipe", "indeterminate",
-                                "ambiguous", "outcomeunknown", "unknownoutcome", "leadershiplost"});
+         contains_any_of(text, {"noresponse", "noreply", "noanswer", "lostconnection", "closednetworkconnection", "closedtheconnection",
+                                "isclosing", "hangup", "epipe", "indeterminate", "ambiguous", "outcomeunknown", "unknownoutcome",
+                                "resultunknown", "isunknown", "leadershiplost", "badgateway"}) ||
+         has_part_among(parts_of(text), " 502 504 ");
+}
+
+bool suggests_no_effect(std::string_view text) {
+  const bool is_of_client = contains_any_of(text, {"contextcancel", "connection", "econn"});
+  return !is_of_client && contains_any_of(text, {"abort", "reject", "cancel", "rollback", "rolledback", "unavailable", "denied"});
 }
 
 bool suggests_nothing_found(std::string_view text) {
   if (says_not_found(text)) return true;
-  if (says_no_answer(text) || is_about_the_system(text) || contains_any_of(text, {"pointer", "reference"})) return false;
-  return has_part_among(parts_of(text), " nil null nothing missing unset deleted tombstone tombstoned gone 410 ") ||
-         contains_any_of(
-             text, {"novalue", "nodata", "noentry", "norecord", "noresult", "nodocument", "noitem", "noobject", "noelement", "nomatch",
-                    "notset", "notpresent", "notstored", "ntexist", "notfind", "ntfind", "tofind", "keyexpired", "neverwritten"});
+  if (says_no_answer(text) || is_about_the_system(text)) return false;
+  if (contains_any_of(text, {"pointer", "reference", "quorum", "majority", "auth", "token", "lease", "certificate", "timer"})) return false;
+  return has_part_among(parts_of(text),
+                        " nil null nothing missing unset undefined deleted removed evicted expired tombstone tombstoned gone 410 ") ||
+         contains_any_of(text, {"novalue", "nodata", "noentry", "norecord", "noresult", "nodocument", "noitem", "noobject", "noelement",
+                                "nomatch", "notset", "notpresent", "notstored", "ntexist", "notfind", "ntfind", "tofind", "neverwritten"});
 }
 
 bool suggests_mismatch(std::string_view text) {
@@ -146,9 +154,12 @@ bool flags_unknown_outcome(std::string_view column) {
 }
 
 std::optional<bool> presence_flag(std::string_view column) {
-  if (has_part_among({innermost_name(column)}, " found isfound keyfound exists exist keyexists present ispresent hasvalue ")) return true;
+  constexpr std::string_view kFound = " found isfound wasfound keyfound exists exist existed keyexists present ispresent hasvalue haskey ";
+  if (has_part_among({innermost_name(column)}, kFound)) return true;
   return has_part_among({innermost_name(column)}, " notfound keynotfound missing absent isnil ") ? std::optional(false) : std::nullopt;
 }
+
+bool hints_at_presence(std::string_view column) { return has_part_among({innermost_name(column)}, " hit has isset valid contains "); }
 
 bool is_message(std::string_view text) {
   const auto is_small = [](char c) { return c >= 'a' && c <= 'z'; };

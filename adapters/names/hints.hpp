@@ -52,6 +52,9 @@ struct EventInName {
 /// connection, but not if the client could not connect, or if the server reports that it gave up waiting for a lock.
 [[nodiscard]] bool leaves_outcome_open(std::string_view text);
 
+/// True if a status or an error may mean that the server has decided against the operation, as with "aborted" or "transaction cancelled".
+[[nodiscard]] bool suggests_no_effect(std::string_view text);
+
 /// True if a read with this error may have found that its key has no value, as with "no value" or "redigo: nil returned".
 [[nodiscard]] bool suggests_nothing_found(std::string_view text);
 
@@ -63,6 +66,9 @@ struct EventInName {
 
 /// For a boolean column that says whether a read found its key, returns the value that means yes: true for `found`, false for `missing`.
 [[nodiscard]] std::optional<bool> presence_flag(std::string_view column);
+
+/// True for a name such as `hit`, which may be such a flag or may describe something else, such as a cache.
+[[nodiscard]] bool hints_at_presence(std::string_view column);
 
 /// True if a value in an error column means "no error", such as "none" or 0. Returns false for {}, because JavaScript and Go print real
 /// errors that way.

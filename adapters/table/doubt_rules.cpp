@@ -41,6 +41,7 @@ constexpr MeaningRule kIndicated[] = {
     {Meaning::no,      fact::in_error | fact::not_found | fact::read},
     {Meaning::no,      fact::in_error | fact::not_found | fact::cas},
     {Meaning::no,      fact::in_answer | fact::not_found},
+    {Meaning::no,      fact::in_other | fact::not_found | fact::placeholder_result},
     {Meaning::ok,      fact::in_error | fact::in_every_row,            fact::not_ok | fact::error_text},
     {Meaning::ok,      fact::sql_warning,                              fact::not_ok},
     {Meaning::fail,    fact::no_effect,                                fact::read},

@@ -184,15 +184,20 @@ std::string TableReader::read_outcome(Operation& row) {
 
 /// Many logs call every error a failure. If the row also says that no response arrived, the operation may still have taken effect.
 void TableReader::look_for_timeout(Operation& row) {
-  if (never_returned_) row.status = Status::unknown;
+  const auto says_unknown = [](const WordRule* rule) { return rule->status == Status::unknown; };
+  if (never_returned_ || std::any_of(said_.begin(), said_.end(), says_unknown)) row.status = Status::unknown;
   for (std::size_t c = 0; c < cells_.size() && !reads(row.kind); ++c) {
     const bool is_error = std::count(columns_.errors().begin(), columns_.errors().end(), c) != 0;
     const bool is_other = std::count(unknown_.begin(), unknown_.end(), c) != 0;
     if (is_blank(cells_[c]) || !(is_error || is_other || c == columns_.of(Field::result))) continue;
     if (!is_error && columns_.says_the_same_everywhere(c)) continue;
     const std::string_view text = is_error && truth_of(cells_[c]) == true ? columns_[c].name : cells_[c].text;
-    if (names_.maps_outcome(text) || !(names::leaves_outcome_open(text) || (is_error && names::flags_unknown_outcome(text)))) continue;
+    const bool is_open = names::leaves_outcome_open(text) || (is_error && names::flags_unknown_outcome(text));
+    if (!is_open || (names_.maps_outcome(text) && outcome(text) != Outcome::unknown)) continue;
     row.status = Status::unknown;
+    const bool is_clear = (is_error || names::hints_at_outcomes(columns_[c].name)) && !names::suggests_no_effect(text) &&
+                          !names::suggests_no_effect(cell(Field::status).text);
+    if (!is_clear && !names_.maps_outcome(text) && !doubt(row, c, Doubt::Place::error, fact::no_effect)) continue;
     if (!is_error && errors_said_++ == 0) an_error_ = text, column_of_error_ = c;
   }
 }

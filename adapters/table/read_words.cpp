@@ -145,6 +145,10 @@ void TableReader::read_other_cells(Operation& row, bool told) {
       columns_.use(c);
       continue;
     }
+    if (reads(row.kind) && truth_of(cells_[c]) == false && names::hints_at_presence(columns_[c].name)) {
+      doubt(row, c, Doubt::Place::other, fact::not_found);
+      continue;
+    }
     if (other.is_data) {
       if (!told && columns_[c].letters && names::hints_at_error(text)) doubt(row, c, Doubt::Place::other, fact::error_text);
       continue;

@@ -63,6 +63,8 @@ TEST(ZeroValues, AFlagSaysWhetherAReadFoundItsKey) {
   EXPECT_EQ(go_verdict({kPutA, R"("op":"put")", R"("op":"get","found":true)", R"("op":"get")"}), "violated");
   EXPECT_EQ(answer_to("client,op,value,found,start,end\n1,put,0,false,1,2\n1,get,0,false,3,4\n").verdict, "violated");
   EXPECT_EQ(verdicts_of_readings(go_log({kPutA, kGetA + R"(,"found":false)"})), "asks: violated satisfied");
+  EXPECT_EQ(go_verdict({put, R"("op":"get","value":0,"hit":true)", R"("op":"get","value":0,"hit":false)"}), "refused");
+  EXPECT_EQ(go_verdict({kPutA, kGetA + R"(,"hit":false)", kGetA + R"(,"hit":true)"}), "satisfied");
 }
 
 TEST(ZeroValues, AnOmittedFlagIsFalse) {
@@ -124,13 +126,22 @@ TEST(ContradictoryRows, AFailureWithATimeoutMayHaveTakenEffect) {
     return answer_to(log, typed_options(mapping)).verdict;
   };
   for (const std::string column : {"error", "reason", "result"}) {
-    for (const std::string text : {"context deadline exceeded", "i/o timeout", "connection reset by peer", "unexpected EOF"})
+    for (const std::string text : {"context deadline exceeded", "i/o timeout", "connection reset by peer", "unexpected EOF",
+                                   "transport is closing", "context canceled", "HTTP 504"})
       EXPECT_EQ(verdict(column, text), "satisfied") << column << " " << text;
     for (const std::string text : {"connection refused", "Lock wait timeout exceeded", "not the leader"})
       EXPECT_EQ(verdict(column, text), "violated") << column << " " << text;
   }
   EXPECT_EQ(verdict("timeout", "true"), "satisfied");
   EXPECT_EQ(verdict("error", "timeout", "fail=timeout"), "violated");
+}
+
+TEST(ContradictoryRows, AnAbortWithATimeoutIsAQuestionIfTheVerdictDependsOnIt) {
+  for (const std::string cells : {"aborted,timeout,", "failed,transaction cancelled,", "failed,,/cfg/timeout"}) {
+    const std::string start = "client,op,value,start,end,status,error,note\na,put,1,0,1,ok,,x\na,put,2,2,3," + cells + "\n";
+    EXPECT_EQ(verdicts_of_readings(start + "b,get,2,4,5,ok,,y\n"), "asks: violated satisfied") << cells;
+    EXPECT_EQ(answer_to(start + "b,get,1,4,5,ok,,y\n").verdict, "satisfied") << cells;
+  }
 }
 
 TEST(ContradictoryRows, ASeverityBeforeTheFieldsIsALogLevel) {
@@ -149,9 +160,9 @@ TEST(ContradictoryRows, AnErrorThatSuggestsAResultIsNotAnUnknownOutcome) {
   const std::string start = "client,op,value,start,end,msg\na,put,1,1,2,\nb,get,1,3,4,\n";
   const auto verdict = [&](const std::string& row) { return answer_to(start + row + "\n", typed_options("error=msg")).verdict; };
   for (const std::string text :
-       {"no value", "redigo: nil returned", "mongo: no documents in result", "key doesn't exist", "key is not set"})
+       {"no value", "redigo: nil returned", "mongo: no documents in result", "key doesn't exist", "value was evicted"})
     EXPECT_EQ(verdict("b,get,,5,6," + text), "refused") << text;
-  for (const std::string text : {"not the leader for key k", "nil pointer dereference", "timeout: no data received", "leader is gone"})
+  for (const std::string text : {"not the leader for key k", "nil pointer dereference", "timeout: no data received", "missing quorum"})
     EXPECT_EQ(verdict("b,get,,5,6," + text), "satisfied") << text;
   const std::string cas = "client,op,old,value,start,end,status,error\na,put,,1,1,2,ok,\nb,get,,1,3,4,ok,\nb,cas,1,2,5,6,error,";
   EXPECT_EQ(answer_to(cas + "compare failed\n").verdict, "refused");

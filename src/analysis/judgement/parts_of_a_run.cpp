@@ -7,6 +7,7 @@
 
 #include "adapters/lint.hpp"
 #include "adapters/lint_tally.hpp"
+#include "adapters/names/hints.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio {
@@ -17,6 +18,12 @@ constexpr std::size_t kNamesCompared = 10'000;  // of keys, and of processes
 
 bool share_a_name(const std::set<std::string>& a, const std::set<std::string>& b) {
   return std::any_of(a.begin(), a.end(), [&](const std::string& name) { return b.contains(name); });
+}
+
+/// True for a name such as client-3.csv or worker3.log. The clients of such files may all have the same id.
+bool names_a_process(const std::filesystem::path& file) {
+  const std::string stem = file.stem().string();
+  return names::hints_at(stem.substr(0, stem.find_last_not_of("0123456789-_.") + 1), names::Field::process);
 }
 
 std::set<std::string_view> violated_models(const Judgement& judgement) {
@@ -45,7 +52,7 @@ bool PartsOfARun::belong_together(const File& a, const File& b) {
   const std::filesystem::path one(a.path), other(b.path);
   if (one.parent_path() != other.parent_path() && one.extension() != other.extension()) return false;
   if (!share_a_name(a.keys, b.keys)) return false;
-  const bool have_other_processes = !share_a_name(a.processes, b.processes);
+  const bool have_other_processes = !share_a_name(a.processes, b.processes) || (names_a_process(one) && names_a_process(other));
   const bool one_process_each = a.processes.size() == 1 && b.processes.size() == 1;
   const bool have_wall_clocks = a.span && b.span && a.span->far_from_zero() && b.span->far_from_zero();
   if (!have_wall_clocks) return have_other_processes && (one_process_each || (a.span && b.span));

@@ -4,6 +4,7 @@
 #include <fstream>
 #include <ostream>
 
+#include "adapters/lint_tally.hpp"
 #include "src/apps/cli/command.hpp"
 #include "src/apps/cli/help.hpp"
 #include "src/apps/cli/options.hpp"
@@ -93,8 +94,8 @@ class ConvertCommand final : public Command {
     }
     if (loaded->history.has_scans() && to.id != "native")
       throw UsageError(in_ + " has scans, which Clio writes only in its native format; use --to native");
-    if (!force_ && !may_replace(loaded->history, to)) {
-      throw UsageError("OUT would replace " + out_ + ", which contains " + what_it_holds(out_, beginning_of(out_)) +
+    if (!force_ && !may_replace(*loaded, to)) {
+      throw UsageError("the output would replace " + out_ + ", which contains " + what_it_holds(out_, beginning_of(out_)) +
                        "; choose another file name, or pass --force. 'clio convert' converts one file at a time");
     }
     const std::vector<std::string> lost = to.write(loaded->history, out.stream(), {.lossy = lossy_});
@@ -113,14 +114,14 @@ class ConvertCommand final : public Command {
   }
 
  private:
-  /// A file with the input's extension is probably another input, as in `clio convert *.csv`. Any other file is an earlier output if
-  /// Clio would write its history in exactly this way.
-  [[nodiscard]] bool may_replace(const History& history, const Format& to) const {
-    if (out_ == "-" || out_.starts_with("/dev/") || beginning_of(out_).empty()) return true;
-    if (is_written_as(history, to, out_)) return true;
-    if (std::filesystem::path(in_).extension() == std::filesystem::path(out_).extension()) return false;
-    const Result<Loaded, std::vector<InputError>> old = load(out_, &to, {.object = history.header().user, .allow_untested = true});
-    return old && is_written_as(old->history, to, out_);
+  /// A file with the input's extension or format is probably another input, as in `clio convert *.csv`. Any other file is an earlier
+  /// output if Clio would write its history in exactly this way, unless it is a recording and the input is not.
+  [[nodiscard]] bool may_replace(const Loaded& input, const Format& to) const {
+    const bool is_stream = out_ == "-" || (out_.starts_with("/dev/") && !out_.starts_with("/dev/shm/"));
+    if (is_stream || beginning_of(out_).empty() || is_written_as(input.history, to, out_)) return true;
+    if (input.format == &to || std::filesystem::path(in_).extension() == std::filesystem::path(out_).extension()) return false;
+    const Result<Loaded, std::vector<InputError>> old = load(out_, &to, {.object = input.history.header().user, .allow_untested = true});
+    return old && (recorded_by_clio(input.history) || !recorded_by_clio(old->history)) && is_written_as(old->history, to, out_);
   }
 
   [[nodiscard]] const Format& target() const {

@@ -88,6 +88,8 @@ TEST_F(JoinedLogs, PassSeparatelyIfJoiningChangesNothingOrTheUserSaysSo) {
   EXPECT_EQ(check({"-m", "linearizable", ann, right}), 0) << said_;
   EXPECT_EQ(check({"-m", "linearizable", ann, stale}), 2) << said_;
   EXPECT_EQ(check({"-m", "linearizable", "--separate", ann, stale}), 0) << said_;
+  const std::string same_id = table("client1.csv", "0,write,k,7,10,20\n0,read,k,7,21,22\n");
+  EXPECT_EQ(check({"-m", "linearizable", same_id, table("client2.csv", "0,read,k,,30,40\n")}), 2) << said_;
 }
 
 TEST_F(JoinedLogs, AreNotSuspectedOfSeparateRuns) {

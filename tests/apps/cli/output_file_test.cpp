@@ -155,9 +155,12 @@ TEST_F(OutputFiles, ConvertReplacesOnlyAnEarlierConversion) {
   expect_refused({"convert", history_, tuesday}, {"tue.csv", "--force"});
   expect_refused({"convert", monday, history_}, {"orders.jsonl", "--force"});
   for (const std::string format : {"native", "columnar", "lecture", "jepsen-edn", "jepsen-json", "csv"}) {
-    for (const std::string& in : {monday, tuesday, history_})
+    for (const std::string& in : {format == "csv" ? history_ : monday, format == "native" ? tuesday : history_})
       EXPECT_EQ(run_clio({"convert", "--lossy", "--to", format, in, folder_ / format}).status, 0) << format;
   }
+  expect_refused({"convert", "--to", "native", history_, folder_ / "native"}, {"--force"});
+  EXPECT_EQ(run_clio({"record", "--protocol", "quorum", "--ops", "4", "-o", folder_ / "run.jsonl"}).status, 0);
+  expect_refused({"convert", monday, folder_ / "run.jsonl"}, {"--force"});
   for (int round = 0; round < 2; ++round) EXPECT_EQ(run_clio({"convert", monday, folder_ / "out.csv"}).status, 0);
   EXPECT_EQ(run_clio({"convert", "--force", monday, tuesday}).status, 0);
   EXPECT_EQ(text_of(tuesday), text_of(folder_ / "out.csv"));
