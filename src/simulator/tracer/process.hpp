@@ -157,6 +157,7 @@ struct Process : std::enable_shared_from_this<Process> {
   bool fresh = false;           ///< it has made no system call since execve(2)
   bool borrows_memory = false;  ///< it uses its parent's memory after vfork(2)
   bool blocks_in_io = false;    ///< true if any of its threads has blocked in a call such as read(2) since the last execve(2)
+  bool traces_reads = false;    ///< see WrittenFile::watch_reads()
   bool stopped = false;
   std::optional<int> change;  ///< the wait status that reports a stop or a SIGCONT, until the parent collects it
   std::optional<int> status;  ///< the wait status after the process has exited, until the parent collects it

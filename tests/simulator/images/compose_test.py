@@ -251,6 +251,18 @@ class Mounts(RunningTest):
         logging = "mkdir -p {0}/logs; test -e {0}/logs/all || true; echo up >>{0}/logs/all; : >{0}/$HOSTNAME; cat {0}/$HOSTNAME {0}/old"
         self.start(services(logging.format("/data"), logging.format("/other")))
 
+    def test_only_a_real_read_of_a_shared_log_is_an_exchange(self):
+        (self.folder / "data").mkdir()
+
+        def services(target, then):
+            code = f"import mmap, os, time; f = open('{target}/all', 'a+'); print('up', file=f, flush=True); time.sleep(0.1); {then}; time.sleep(999)"
+            volumes = [bind(self.folder / "data", target), {**bind("/usr", "/usr"), "read_only": True}]
+            return {"a": {"image": "tools", "command": ["/usr/bin/python3", "-Sc", code], "volumes": volumes, "scale": 2}}
+
+        self.start(services("/shared", "pass"))
+        for read in ("f.read()", "os.pread(f.fileno(), 1, 0)", "mmap.mmap(f.fileno(), 0, mmap.MAP_PRIVATE)"):
+            self.assertRegex(self.start(services("/data/log", read), status=2), "reads /data/log/all, which .* writes through a shared bind mount")
+
 
 class Network(RunningTest):
     TOOLS = ("sleep", "getent", "hostname", "bash", "cat")

@@ -95,6 +95,26 @@ class Starting(GateTest):
     def test_data_outside_the_folder_is_reported(self):
         self.assertIn("a server wrote state, which is outside {folder}", self.gate(0, "with open('state', 'w') as file: file.write('x')"))
 
+    def test_only_outside_data_that_is_really_read_forbids_a_pass(self):
+        durable = """import mmap
+state = os.open(ARGUMENTS[0] + "/state", os.O_RDWR | os.O_CREAT | os.O_APPEND | os.O_SYNC)
+os.sync()
+class Durable(dict):
+    def update(self, new):
+        os.write(state, json.dumps(new).encode() + b"\\n")
+        os.write(log, b"written")
+        os.path.lexists(link) or os.symlink("written", link)
+        dict.update(self, new)
+data = Durable(pair for line in os.pread(state, 99999, 0).splitlines() for pair in json.loads(line).items())
+log, link = os.open(ARGUMENTS[1] + "/log", os.O_RDWR | os.O_CREAT | os.O_APPEND), ARGUMENTS[1] + "/link"
+if data: """
+        faults = "crash,disk,kills=0,in_sync=0,torn=0,crash_every=500ms,crash_for=100ms"
+        for read in ("pass", "os.read(log, 1)", "os.pread(log, 1, 0)", "os.preadv(log, [bytearray(1)], 0)", "mmap.mmap(log, 0, mmap.MAP_PRIVATE)",
+                     "os.sendfile(os.pipe()[1], log, 0, 1)", "os.readlink(link)"):
+            with self.subTest(read), tempfile.TemporaryDirectory() as outside:
+                said = self.gate(0 if read == "pass" else 3, durable + read, "{folder} " + outside, faults, nodes=1, settings={**SHORT, "think": "300ms"})
+                self.assertEqual("recovers data from" in said, read != "pass", said)
+
     def test_a_host_name_that_does_not_resolve_is_reported(self):
         said = self.gate(2, "socket.gethostbyname('node1')")
         self.assertIn("looked up the host name node1, which does not resolve", said)

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "src/simulator/tracer/calls/families.hpp"
+#include "src/simulator/tracer/files/written_file.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -42,6 +43,7 @@ Outcome send_file(Call& call) {
   constexpr std::size_t kPiece = std::size_t{12} * 1024;
   const std::shared_ptr<Description> source = call.description(call.integer(1));
   if (!call.file() || call.file()->is_real() || (source && !source->is_real())) return call.refuse_silently(EINVAL);
+  WrittenFile::before_read(call, call.integer(1));
   const Address piece = call.scratch(std::string(kPiece, '\0'));
   std::optional<Outcome> last;
   while (!last) last = send_piece_of_file(call, piece, std::min(call.argument(3) - call.progress, kPiece));

@@ -51,6 +51,7 @@ WriteResult transfer(Call& call, const iocb& request, const Place& place) {
   switch (const int operation = request.aio_lio_opcode) {
     case IOCB_CMD_PREAD:
     case IOCB_CMD_PREADV:
+      WrittenFile::before_read(call, descriptor);
       return {call.execute(operation == IOCB_CMD_PREAD ? SYS_pread64 : SYS_preadv,
                            {request.aio_fildes, request.aio_buf, request.aio_nbytes, static_cast<std::uint64_t>(request.aio_offset)})};
     case IOCB_CMD_PWRITE:

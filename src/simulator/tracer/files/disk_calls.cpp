@@ -18,6 +18,11 @@ bool sync_is_over(FileSystem& files, Call& call) {
   return call.times_out_after(files.time_of_sync(call));
 }
 
+Outcome read_at_offset(Call& call) {
+  WrittenFile::before_read(call, call.integer(0));
+  return pass();
+}
+
 Outcome write_at_offset(Call& call) {
   auto* const file = dynamic_cast<WrittenFile*>(call.file().get());
   if (file == nullptr) return pass();
@@ -38,6 +43,7 @@ Outcome transfer_with_flags(Call& call) {
   const bool writes = call.number() == SYS_pwritev2;
   if (auto* const file = dynamic_cast<WrittenFile*>(call.file().get()); file != nullptr && writes)
     return file->write_at(call, {call.integer(0), buffers, offset < 0 ? std::nullopt : std::optional(offset), flags});
+  WrittenFile::before_read(call, call.integer(0));
   if (offset >= 0) return call.file()->is_real() ? pass() : fail(ESPIPE);
   return writes ? call.file()->write(call, buffers) : call.file()->read(call, buffers);
 }
@@ -156,7 +162,9 @@ void add_disk_calls(CallTable& table, FileSystem& files) {
   table.handle({SYS_truncate}, [&files](Call& call) { return truncate_path(files, call); });
   table.handle({SYS_ftruncate}, [&files](Call& call) { return truncate_descriptor(files, call); });
   table.handle({SYS_fallocate}, allocate_range);
-  table.leave_untraced({SYS_pread64, SYS_preadv, SYS_fadvise64, SYS_readahead});
+  // No argument selects these calls. They are traced only after WrittenFile::watch_reads().
+  for (const long number : {SYS_pread64, SYS_preadv}) table.handle_if(number, 0, 0, read_at_offset);
+  table.leave_untraced({SYS_fadvise64, SYS_readahead});
   table.handle({SYS_preadv2, SYS_pwritev2}, transfer_with_flags);
 }
 

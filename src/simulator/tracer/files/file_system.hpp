@@ -41,7 +41,7 @@ struct FileSystem {
   /// Call this for every file that a program opens for writing, with the absolute path.
   void writes_to(const Call& call, const std::string& path);
   /// Call this before a program reads an existing file. Sets OutsideData::finding if a power failure has spared the file.
-  void reads_back(const Call& call, const FileKey& file, const std::string& path);
+  void reads_back(const Call& call, const FileKey& file, const std::string& path, Links links = Links::follow);
   /// These implement the functions of Files with the same names.
   [[nodiscard]] std::string changed_outside() const;
   [[nodiscard]] std::string file_written_outside(HostId host) const;
@@ -148,6 +148,8 @@ struct Place {
 [[nodiscard]] std::shared_ptr<Description> simulated_description(const Call& call, int descriptor);
 /// The tracer's path for an entry of the program's /proc/self.
 [[nodiscard]] std::string process_entry(const Call& call, std::string_view name);
+/// The absolute path of the name itself, whether or not something has it (name_calls.cpp).
+[[nodiscard]] std::string absolute_name(std::string path);
 /// The whole content of a real file; empty if it cannot be read.
 [[nodiscard]] std::string content_of(const std::string& path);
 

@@ -268,10 +268,12 @@ void FileSystem::writes_to(const Call& call, const std::string& path) {
     shared_mounts.writes(call, *root, seen_path(call.host().id, path), path);
 }
 
-void FileSystem::reads_back(const Call& call, const FileKey& file, const std::string& path) {
+void FileSystem::reads_back(const Call& call, const FileKey& file, const std::string& path, Links links) {
   if (!outside_data.finding.empty() || !outside_data.was_spared(call.host().id, file)) return;
-  const std::string real = resolved_path(path), own_tmp = paths.shared_memory() + "/" + std::to_string(call.host().id) + "-tmp";
-  const bool marks_process = real.ends_with("pid") || real.ends_with(".lock");
+  const std::string real = links == Links::keep ? absolute_name(path) : resolved_path(path);
+  const std::string own_tmp = paths.shared_memory() + "/" + std::to_string(call.host().id) + "-tmp";
+  const auto is_ending = [&](const char* ending) { return real.ends_with(ending); };
+  const bool marks_process = std::ranges::any_of(std::array{".pid", "/pid", "-pid", "_pid", ".lock"}, is_ending);
   if (marks_process || is_within(real, folder_of(call.host().id))) return;
   outside_data.finding = "the " + call.process().program->command.name + " recovers data from " +
                          (is_within(real, own_tmp) ? "/tmp" + real.substr(own_tmp.size()) : real) +

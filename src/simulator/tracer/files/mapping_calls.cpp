@@ -73,7 +73,8 @@ class Mappings {
   Outcome operator()(Call& call) {
     const int protection = call.integer(2), flags = call.integer(3);
     if ((flags & MAP_ANONYMOUS) != 0) return pass();
-    if ((flags & MAP_SHARED) == 0) return map_library(call);
+    WrittenFile::before_read(call, call.integer(4));
+    if ((flags & MAP_SHARED) == 0) return (flags & MAP_DENYWRITE) != 0 ? map_library(call) : pass();
     // A mapping without access is a reservation, which mprotect(2) makes writable later.
     const WrittenFile* const file = (protection & (PROT_READ | PROT_WRITE)) != PROT_READ ? WrittenFile::at(call, call.integer(4)) : nullptr;
     if (file != nullptr && file->disk != nullptr) file->disk->follow_mapping(place_of_descriptor(call, call.integer(4)).file());

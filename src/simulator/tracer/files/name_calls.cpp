@@ -7,17 +7,10 @@
 #include <cstdio>
 
 #include "src/simulator/tracer/files/file_system.hpp"
+#include "src/simulator/tracer/kernel.hpp"
 
 namespace clio::tracer {
 namespace {
-
-/// The absolute path of the name itself, whether or not something has it.
-std::string absolute_name(const Place& place) {
-  std::string path = place.outside;
-  path.erase(path.find_last_not_of('/') + 1);
-  const std::size_t slash = path.rfind('/');
-  return slash == std::string::npos ? "/" : resolved_path(path.substr(0, slash + 1)) + path.substr(slash);
-}
 
 std::uint32_t kind_in_event(const Place& place) { return S_ISDIR(place.status.st_mode) ? IN_ISDIR : 0; }
 
@@ -45,10 +38,12 @@ Outcome create_name(FileSystem& files, Call& call, PathArgument argument, const 
   // Outside an image, the kernel follows links without the tracer, so they must hold real paths.
   if (link_text && files.root_of(call.host().id) == nullptr) arguments[0] = call.scratch(files.real_path(call.host().id, *link_text));
   const bool is_folder = call.number() == SYS_mkdir || call.number() == SYS_mkdirat;
-  const Outcome outcome = change_names(files, call, arguments, {absolute_name(place)}, IN_CREATE | (is_folder ? IN_ISDIR : 0));
+  const Outcome outcome = change_names(files, call, arguments, {absolute_name(place.outside)}, IN_CREATE | (is_folder ? IN_ISDIR : 0));
   if (FileStatus status{}; outcome.value == 0 && ::lstat(place.outside.c_str(), &status) == 0) {
     files.created(status, wall_time(call));
     files.keep_usable(call.host().id, {place.outside, status});
+    if (link_text && call.kernel().has_sent(call.host().id))
+      files.outside_data.note(call.host().id, key_of(status), OutsideData::State::written);
   }
   return outcome;
 }
@@ -64,7 +59,7 @@ Outcome remove_name(FileSystem& files, Call& call, PathArgument argument) {
   if (place.kind == Place::Kind::level) return fail(EBUSY);
   if (place.is_read_only) return fail(EROFS);
   if (place.kind != Place::Kind::real || place.error != 0) return forward_to(call, argument, place);
-  return change_names(files, call, arguments_for(call, argument, place), {absolute_name(place)}, IN_DELETE | kind_in_event(place));
+  return change_names(files, call, arguments_for(call, argument, place), {absolute_name(place.outside)}, IN_DELETE | kind_in_event(place));
 }
 
 /// link(2) and rename(2).
@@ -89,14 +84,21 @@ Outcome give_second_name(FileSystem& files, Call& call, PathArgument old_name, P
   const bool exchanges = call.number() == SYS_renameat2 && (call.integer(4) & RENAME_EXCHANGE) != 0;
   const bool replaces = !links && from.error == 0 && to.error == 0 && (call.number() != SYS_renameat2 || call.integer(4) == 0);
   if (replaces && files.options.tracks_syncs) files.disk_of(call.host().id).before_replacing(key_of(from.status));
-  const Outcome outcome = change_names(files, call, arguments, {absolute_name(to), links ? "" : absolute_name(from), exchanges},
-                                       IN_CREATE | kind_in_event(from));
+  const Outcome outcome =
+      change_names(files, call, arguments, {absolute_name(to.outside), links ? "" : absolute_name(from.outside), exchanges},
+                   IN_CREATE | kind_in_event(from));
   if (FileStatus status{}; links && outcome.value == 0 && ::lstat(to.outside.c_str(), &status) == 0 && status.st_nlink == 1)
     files.named_later.insert(key_of(status));
   return outcome;
 }
 
 }  // namespace
+
+std::string absolute_name(std::string path) {
+  path.erase(path.find_last_not_of('/') + 1);
+  const std::size_t slash = path.rfind('/');
+  return slash == std::string::npos ? "/" : resolved_path(path.substr(0, slash + 1)) + path.substr(slash);
+}
 
 void add_name_calls(CallTable& table, FileSystem& files) {
   constexpr PathArgument kFirst{}, kSecondPath{.path = 1}, kFirstAt{0, 1}, kSecondAt{2, 3};

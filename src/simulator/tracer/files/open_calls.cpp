@@ -120,23 +120,33 @@ Outcome open_real(FileSystem& files, Call& call, const OpenRequest& request, con
   return answer(result);
 }
 
-/// Logs are often opened for appending and reading. If the name suggests one, only a real read(2) counts, which WrittenFile notices.
-bool may_read_back(const OpenRequest& request, const Place& place) {
-  if ((request.flags & (O_WRONLY | O_TRUNC)) != 0) return false;
-  const auto is_in_name = [&](const char* word) { return place.path.find(word) != std::string::npos; };
-  return !request.has(O_APPEND) || std::ranges::none_of(std::array{"log", "out", "err", ".txt"}, is_in_name);
+/// Logs are often opened for appending and reading, so the request does not tell whether a node will read what others write.
+bool may_be_shared_log(FileSystem& files, const Call& call, const OpenRequest& request, const Place& place) {
+  if (place.seen.empty() || !request.has(O_RDWR | O_APPEND) || request.has(O_EXCL)) return false;
+  if (place.error != 0 && !request.has(O_CREAT)) return false;
+  return std::ranges::any_of(files.options.containers, [&](const auto& other) {
+    return other.first != call.host().id && can_both_write(*files.root_of(call.host().id), place.seen, other.second);
+  });
+}
+
+Outcome with_watched_reads(Call& call, Outcome opened) {
+  if (WrittenFile* const file = WrittenFile::at(call, static_cast<int>(opened.value))) file->watch_reads(call);
+  return opened;
 }
 
 Outcome open_path(FileSystem& files, Call& call, const OpenRequest& request) {
   const bool exclusive = request.has(O_CREAT | O_EXCL);
   const Place place =
       find_place(files, call, request.argument, request.has(O_NOFOLLOW) || exclusive ? Links::keep : Links::follow, request.use());
-  if (!place.seen.empty() && !S_ISDIR(place.status.st_mode))
+  const bool is_shared = may_be_shared_log(files, call, request, place);
+  if (!place.seen.empty() && !S_ISDIR(place.status.st_mode) && !is_shared)
     files.shared_mounts.opens(*files.root_of(call.host().id), place.seen, place.outside, request.flags);
   if (place.error != 0) {
     const bool creates = place.error == ENOENT && request.has(O_CREAT) && place.kind != Place::Kind::hidden;
     if (creates && place.is_read_only) return fail(EROFS);
-    return creates ? open_real(files, call, request, place) : fail(place.error);
+    if (!creates) return fail(place.error);
+    const Outcome created = open_real(files, call, request, place);
+    return is_shared ? with_watched_reads(call, created) : created;
   }
   const mode_t mode = place.status.st_mode;
   if (exclusive) return fail(EEXIST);
@@ -148,13 +158,15 @@ Outcome open_path(FileSystem& files, Call& call, const OpenRequest& request) {
   if (S_ISFIFO(mode)) return call.refuse(ENXIO, "opens a named pipe (FIFO), which the simulator does not support");
   if (S_ISCHR(mode) || S_ISBLK(mode)) return open_device(call, request, place);
   if (place.is_read_only && (request.writes() || request.has(O_TRUNC))) return fail(EROFS);
-  if (may_read_back(request, place)) files.reads_back(call, key_of(place.status), place.outside);
-  if (request.writes()) {
-    require_no_reader_of_original(files, call, place.outside);
-  } else {
+  if (!request.writes()) {
+    if (!request.has(O_TRUNC)) files.reads_back(call, key_of(place.status), place.outside);
     files.reads(call.host().id, place.outside);
+    return open_real(files, call, request, place);
   }
-  return open_real(files, call, request, place);
+  require_no_reader_of_original(files, call, place.outside);
+  const Outcome opened = open_real(files, call, request, place);
+  const bool may_recover = request.has(O_RDWR) && files.outside_data.was_spared(call.host().id, key_of(place.status));
+  return is_shared || may_recover ? with_watched_reads(call, opened) : opened;
 }
 
 }  // namespace

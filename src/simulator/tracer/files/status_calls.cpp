@@ -8,6 +8,7 @@
 #include <cerrno>
 
 #include "src/simulator/tracer/files/file_system.hpp"
+#include "src/simulator/tracer/process.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -70,6 +71,7 @@ Outcome read_link(FileSystem& files, Call& call, PathArgument argument) {
   if (room <= 0) return fail(EINVAL);
   const Place place = find_place(files, call, argument, Links::keep, Use::reads);
   if (place.error != 0) return fail(place.error);
+  if (S_ISLNK(place.status.st_mode)) files.reads_back(call, key_of(place.status), place.outside, Links::keep);
   std::string target;
   if (place.kind == Place::Kind::simulated) {
     const mode_t type = place.description->type();

@@ -1,10 +1,14 @@
 #include "src/simulator/tracer/files/written_file.hpp"
 
+#include <linux/filter.h>
+#include <linux/seccomp.h>
 #include <sys/inotify.h>
+#include <sys/mman.h>
 #include <sys/syscall.h>
 
 #include <algorithm>
 #include <cerrno>
+#include <cstddef>
 #include <sstream>
 
 #include "src/simulator/tracer/kernel.hpp"
@@ -41,6 +45,23 @@ long write_really(Call& call, const WriteRequest& request, std::size_t length) {
   return static_cast<long>(done);
 }
 
+/// Adds a seccomp filter to all threads of the calling process. Its request to trace a call overrides the first filter's permission.
+void trace_all_reads(Call& call) {
+  constexpr std::uint32_t kFlagsOfMapping = offsetof(seccomp_data, args) + 3 * sizeof(std::uint64_t);
+  constexpr sock_filter kFilter[] = {{BPF_LD | BPF_W | BPF_ABS, 0, 0, offsetof(seccomp_data, nr)},
+                                     {BPF_JMP | BPF_JEQ | BPF_K, 4, 0, SYS_pread64},
+                                     {BPF_JMP | BPF_JEQ | BPF_K, 3, 0, SYS_preadv},
+                                     {BPF_JMP | BPF_JEQ | BPF_K, 0, 3, SYS_mmap},
+                                     {BPF_LD | BPF_W | BPF_ABS, 0, 0, kFlagsOfMapping},
+                                     {BPF_JMP | BPF_JSET | BPF_K, 1, 0, MAP_ANONYMOUS},
+                                     {BPF_RET | BPF_K, 0, 0, SECCOMP_RET_TRACE},
+                                     {BPF_RET | BPF_K, 0, 0, SECCOMP_RET_ALLOW}};
+  const auto copy = [&](const auto& value) { return call.scratch({reinterpret_cast<const char*>(&value), sizeof value}); };
+  const std::array<std::uint64_t, 2> program{std::size(kFilter), copy(kFilter)};  // a sock_fprog
+  if (call.execute(SYS_seccomp, {SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_TSYNC, copy(program)}) != 0)
+    throw Error("the kernel has refused a second seccomp filter");
+}
+
 }  // namespace
 
 WrittenFile::WrittenFile(FileSystem& files, FileKey its_key, Disk* its_disk, std::string path)
@@ -57,8 +78,22 @@ WrittenFile::~WrittenFile() {
 
 WrittenFile* WrittenFile::at(const Call& call, int descriptor) { return dynamic_cast<WrittenFile*>(call.description(descriptor).get()); }
 
+void WrittenFile::watch_reads(Call& call) {
+  is_watched_ = true;
+  if (!std::exchange(call.process().traces_reads, true)) trace_all_reads(call);
+}
+
+void WrittenFile::before_read(const Call& call, int descriptor) {
+  const WrittenFile* const file = at(call, descriptor);
+  if (file == nullptr || !file->is_watched_) return;
+  FileSystem& files = file->files_;
+  files.reads_back(call, file->key, file->path_);
+  if (const Root* const root = files.root_of(call.host().id))
+    files.shared_mounts.opens(*root, files.seen_path(call.host().id, file->path_), file->path_, O_RDONLY);
+}
+
 Outcome WrittenFile::read(Call& call, const Buffers& /*into*/) {
-  files_.reads_back(call, key, path_);
+  before_read(call, call.integer(0));
   return pass();
 }
 

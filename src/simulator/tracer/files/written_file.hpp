@@ -35,6 +35,12 @@ class WrittenFile final : public Description {
   [[nodiscard]] Outcome read(Call& call, const Buffers& into) override;
   [[nodiscard]] Outcome write(Call& call, const Buffers& from) override { return write_at(call, {call.integer(0), from}); }
 
+  /// Makes every read of this file count as an exchange through a bind mount, or as the recovery of data that a fault has spared.
+  /// From now on, the calling process and its children also stop at pread(2) and mmap(2), which are otherwise untraced for speed.
+  void watch_reads(Call& call);
+  /// Call this before a program reads or maps any descriptor.
+  static void before_read(const Call& call, int descriptor);
+
   /// Handles a whole write call, including any sync.
   [[nodiscard]] Outcome write_at(Call& call, const WriteRequest& request);
   /// Performs the write. If the write requires a sync, the caller must carry it out (see WriteResult::sync).
@@ -57,6 +63,7 @@ class WrittenFile final : public Description {
 
   FileSystem& files_;
   std::string path_;  ///< the real, absolute path by which the file was opened
+  bool is_watched_ = false;
   std::uint64_t failures_told_;
   std::uint64_t on_disk_at_ = files_.name_changes;  ///< the value of `name_changes` when is_still_on_disk() last returned true
   std::map<const Call*, WriteResult> syncing_;

@@ -4,13 +4,16 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <filesystem>
+
 #include "src/simulator/tracer/files/file_system.hpp"
 #include "src/simulator/tracer/kernel.hpp"
 
 namespace clio::tracer {
 namespace {
 
-/// Loggers check whether their file exists, and some open it for reading too.
+/// Loggers check whether their file exists. No read follows if it does not, so only the name tells them from stores.
 bool is_in_log_folder(const std::string& seen) {
   return seen.find("/log/") != std::string::npos || seen.find("/logs/") != std::string::npos;
 }
@@ -33,7 +36,7 @@ void SharedMounts::writes(const Call& call, const Root& root, const std::string&
 }
 
 void SharedMounts::opens(const Root& root, const std::string& seen, const std::string& real, int flags) {
-  const bool only_writes = (flags & O_ACCMODE) == O_WRONLY || ((flags & O_APPEND) != 0 && is_in_log_folder(seen));
+  const bool only_writes = (flags & O_ACCMODE) == O_WRONLY;
   const std::string source = root.source_of(seen), &reader = root.container().node_name;
   if (source.empty() || (only_writes && (flags & O_EXCL) == 0)) return;
   if (!real.empty()) users_[source].readers[reader] = real;
@@ -51,7 +54,7 @@ void SharedMounts::misses(const Root& root, const std::string& seen) {
 std::vector<std::string> SharedMounts::files_of_others(const Root& root, const std::string& seen) const {
   std::vector<std::string> names;
   const std::string folder = root.source_of(seen) + "/";
-  if (folder == "/" || is_in_log_folder(seen + "/")) return names;
+  if (folder == "/") return names;
   for (auto file = users_.lower_bound(folder); file != users_.end() && file->first.starts_with(folder); ++file) {
     if (file->first.find('/', folder.size()) != std::string::npos) continue;
     for (const auto& [writer, real] : file->second.writers) {
@@ -59,6 +62,13 @@ std::vector<std::string> SharedMounts::files_of_others(const Root& root, const s
     }
   }
   return names;
+}
+
+bool can_both_write(const Root& root, const std::string& seen, const Container& other) {
+  const std::string source = root.source_of(seen);
+  return !source.empty() && std::ranges::any_of(other.mounts, [&](const Mount& mount) {
+    return !mount.source.empty() && !mount.is_read_only && is_within(source, resolved_path(mount.source));
+  });
 }
 
 }  // namespace clio::tracer

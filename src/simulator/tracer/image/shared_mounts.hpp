@@ -15,7 +15,8 @@ class SharedMounts {
  public:
   /// Call this when a node creates or removes a file, or opens it for writing.
   void writes(const Call& call, const Root& root, const std::string& seen, const std::string& real);
-  /// Call this before a node opens a file. `real` is the path that the kernel opens, and `flags` are those of open(2).
+  /// Call this before a node opens a file. If it may be a log, call this before each read instead, with O_RDONLY.
+  /// `real` is the path that the kernel opens, and `flags` are those of open(2).
   void opens(const Root& root, const std::string& seen, const std::string& real, int flags);
   /// Call this when a node asks for the status of a file, and finds none.
   void misses(const Root& root, const std::string& seen);
@@ -29,5 +30,8 @@ class SharedMounts {
   };
   std::map<std::string, Users> users_;  ///< by the file's path on the machine
 };
+
+/// True if the file is in a bind mount, and the other container mounts the same file without making it read-only.
+[[nodiscard]] bool can_both_write(const Root& root, const std::string& seen, const Container& other);
 
 }  // namespace clio::tracer
