@@ -10,7 +10,7 @@ bool times_are_places(const History& history) {
     const OpId op = id_at<OpId>(i);
     if (history.line(op) == 0 || history.call(op) != static_cast<Time>(history.line(op))) return false;
   }
-  return true;
+  return history.size() > 1;  // the only call of a file may have the time 1 by chance
 }
 
 }  // namespace clio

@@ -54,7 +54,7 @@ class GateCommand final : public Command {
     command.add_option("--from", from_, "The first seed")->default_str(kConfigured + std::to_string(usual.seeds.from))->type_name("S");
     command.add_option("--only", only_, "Run only the subject (system under test) or the case with this name")->type_name("NAME");
     add_shrink_option(command, shrink_);
-    command.add_flag("--pcap", captures_, "Also save the traffic of each smallest run, for Wireshark. Secrets in the traffic are not hidden");
+    command.add_flag("--pcap", captures_, "Also save the traffic of failing runs, for Wireshark. Secrets in the traffic are not hidden");
     command.add_option("--shard", shard_, "Split the seeds into N shards and run only shard K, as in --shard 3/8")->type_name("K/N");
     colour_.add(command);
     command.add_flag("--self-test", self_test_, "Test every protocol of the included store, and check that each of its deliberate bugs is caught")->group(kInstead);

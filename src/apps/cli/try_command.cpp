@@ -148,7 +148,8 @@ class TryCommand final : public Command {
         "The faults to inject. If the store keeps its data only in memory, pass swarm,-crash to exclude crashes", test)
         ->default_str(gate_.faults);
     add("--seeds", gate_.seeds, "N", "The number of runs with faults", test)->default_str(std::to_string(gate_.seeds));
-    add("--liveness", gate_.liveness, "TIME", "How long the nodes may take to start, recover or converge", test)->default_str("30s");
+    add("--liveness", gate_.liveness, "TIME", "How long the nodes may take to start, recover or converge", test)
+        ->default_str("30s to start, 300s to recover");
     add_choice(command, "--runtime", gate_.runtime, {"sim", "tcp"}, "Run in the simulator (sim), or in real time (tcp)")
         ->default_str("sim")
         ->group(test);
@@ -163,7 +164,7 @@ class TryCommand final : public Command {
   ExitStatus run(Console& console) override {
     if (compose_.prints_translation(gate_.servers, console.out)) return ExitStatus::holds;
     complete_options();
-    variables_ = move_secrets_to_environment(api_.headers);
+    variables_ = move_secrets_to_environment(api_);
     if (gate_.servers.compose.is_used()) {
       gate_.servers.translation = usable(server_file_text(gate_.servers));
       console.out << grouping_text(gate_.servers, api_.addresses) << std::flush;
@@ -283,7 +284,8 @@ class TryCommand final : public Command {
     console.out << "The test and its response rules are saved. To run it in CI: " << printable(gate_command()) << "\n";
     if (!variables_.empty()) {
       const std::string advice =
-          "The values of the headers are not saved. Before you run or replay the test, put them into the environment as ";
+          "The saved requests refer to variables in place of your secrets. To run or replay the test, put each header's whole value, or "
+          "each password, into ";
       console.out << wrapped(advice + listed(variables_) + ".", kWidth, "") << "\n";
     }
     return status;
@@ -294,7 +296,7 @@ class TryCommand final : public Command {
   api::Api api_;
   std::string protocol_ = "http", readers_ = "any", save_;
   std::string path_;                    ///< of the saved gate
-  std::vector<std::string> variables_;  ///< in which the saved gate expects the values of headers
+  std::vector<std::string> variables_;  ///< in which the saved gate expects secrets
   api::Hints hints_;
   std::optional<int> shrink_seconds_;
   LimitOptions limits_;

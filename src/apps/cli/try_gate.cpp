@@ -1,7 +1,6 @@
 // Tested by tests/simulator/api/try_test.py.
 #include "src/apps/cli/try_gate.hpp"
 
-#include <algorithm>
 #include <cctype>
 #include <cerrno>
 #include <cstdio>
@@ -9,7 +8,9 @@
 #include <cstring>
 
 #include "checker/support/number_text.hpp"
+#include "src/support/text/regex.hpp"
 #include "src/support/text/request_text.hpp"
+#include "src/support/text/secrets.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/testing/search/file_text.hpp"
 
@@ -56,20 +57,35 @@ std::string gate_text(const TriedGate& gate, const api::Api& api) {
   return file.dump(2) + "\n";
 }
 
-std::vector<std::string> move_secrets_to_environment(std::vector<std::string>& headers) {
-  std::vector<std::string> variables;
-  for (std::string& header : headers) {
+std::vector<std::string> move_secrets_to_environment(api::Api& api) {
+  std::map<std::string, std::string> variables;
+  const auto placeholder_for = [&](const std::string& stem, const std::string& secret) {
+    std::string name = stem;
+    for (int number = 2; variables.try_emplace(name, secret).first->second != secret; ++number) name = stem + "_" + std::to_string(number);
+    return std::string(kVariablePlaceholder) + name + "}";
+  };
+  for (std::string& header : api.headers) {
     std::string stem = "CLIO_HEADER_";
     for (const unsigned char c : header.substr(0, header.find(':')))
       stem += std::isalnum(c) != 0 ? static_cast<char>(std::toupper(c)) : '_';
-    header = header_with_secrets_replaced(header, [&](const std::string& secret) {
-      std::string name = stem;
-      for (int number = 2; std::ranges::count(variables, name) > 0; ++number) name = stem + "_" + std::to_string(number);
-      setenv(name.c_str(), secret.c_str(), 1);
-      return std::string(kVariablePlaceholder) + variables.emplace_back(name) + "}";
-    });
+    header = header_with_secrets_replaced(header, std::bind_front(placeholder_for, stem));
   }
-  return variables;
+  for (std::string* command : {&api.write, &api.read, &api.cas}) {
+    const Secrets secrets(*command);
+    const bool is_plain = command->find(Secrets::kHidden) == std::string::npos;
+    if (api.protocol != api::Protocol::command || !is_plain) continue;
+    *command = secrets.command();
+    for (const std::string& secret : secrets.replaced()) {
+      const std::string unescaped = Regex(R"(\\(["\\$` ]))").replaced_in(secret, "$1");
+      command->replace(command->find(Secrets::kHidden), Secrets::kHidden.size(), placeholder_for("CLIO_SECRET", unescaped));
+    }
+  }
+  std::vector<std::string> names;
+  for (const auto& [name, value] : variables) {
+    setenv(name.c_str(), value.c_str(), 1);
+    names.push_back(name);
+  }
+  return names;
 }
 
 std::string save_gate(const std::string& text, const std::string& path) {

@@ -28,8 +28,8 @@ struct TriedGate {
 
 [[nodiscard]] std::string gate_text(const TriedGate& gate, const api::Api& api);
 
-/// Replaces the secrets in the headers by {env.NAME}, and sets these variables in this process. Returns their names.
-[[nodiscard]] std::vector<std::string> move_secrets_to_environment(std::vector<std::string>& headers);
+/// Replaces the secrets in the headers and in commands by {env.NAME}, and sets these variables in this process. Returns their names.
+[[nodiscard]] std::vector<std::string> move_secrets_to_environment(api::Api& api);
 
 /// Writes `text` to `path`, and returns the file's name. If `path` is empty, tries clio-try.json, clio-try-2.json and so on. An existing
 /// file is never overwritten, but is reused if it has the same content. Throws UsageError.

@@ -161,14 +161,17 @@ bool resembles_value(Protocol protocol, const Tokens& response) {
 }
 
 bool resembles_missing(Protocol protocol, const Tokens& rule, const Tokens& response) {
-  static const Regex kOfCluster("leader|primary|master|quorum|majority|follower|peer|member|replica|cluster|route|host|ready|starting");
+  static const Regex kOfData("(^|[^a-z])(key|value|entry|data)");
+  static const Regex kOfCluster("(^|[^a-z])(leader|primary|master|quorum|majority|follower|peer|node|cluster|route|host|upstream|lease)");
   static const Regex kAbsence(
       R"(not.?(found|exist|present|set)|n't exist|no.?(such|data|value|entry|key)|unknown.?key|\b(missing|absent|gone|deleted|nil)\b)");
   const std::string text = boost::to_lower_copy(text_of(response)), status = lower_text_at(response, 0);
-  if (!kOfCluster.matches_in(text).empty()) return false;
-  if (protocol != Protocol::http) return !kAbsence.matches_in(text).empty();
-  const bool has_status_of_rule = status != "200" && !status.starts_with('5') && has_same_status(protocol, rule, response);
-  return has_status_of_rule || status == "204" || status == "404" || status == "410" || !kAbsence.matches_in(text).empty();
+  const auto mentions = [&](const Regex& words) { return !words.matches_in(text).empty(); };
+  if (mentions(kOfData) && mentions(kAbsence)) return true;
+  if (mentions(kOfCluster) || (protocol == Protocol::http && status.starts_with('5'))) return false;
+  const bool has_status_of_rule = status != "200" && has_same_status(protocol, rule, response);
+  return mentions(kAbsence) ||
+         (protocol == Protocol::http && (has_status_of_rule || status == "204" || status == "404" || status == "410"));
 }
 
 bool has_damaged_value(Protocol protocol, const Tokens& rule, const Tokens& response) {

@@ -30,7 +30,9 @@ std::vector<std::string> values_in_env_file(const std::filesystem::path& file) {
   for (const Regex::Match& name : kName.matches_in(text)) {
     begin = text.find(name[0], begin) + name[0].size();
     if (text[begin] == '"' || text[begin] == '\'') {
-      values.push_back(text.substr(begin + 1, text.find(text[begin], begin + 1) - begin - 1));
+      std::string& value = values.emplace_back();
+      for (std::size_t i = begin + 1; i < text.size() && text[i] != text[begin]; ++i)
+        value += text[i] == '\\' && text[i + 1] == text[begin] ? text[++i] : text[i];
       continue;
     }
     const std::string value = text.substr(begin, std::min(text.find('\n', begin), text.find(" #", begin)) - begin);
@@ -42,13 +44,25 @@ std::vector<std::string> values_in_env_file(const std::filesystem::path& file) {
 }  // namespace
 
 OutsideValues::OutsideValues(const Request& request, const std::string& translation) {
-  for (const std::string& file : request.files) files_ += text_if_readable(file) + "\n";
+  constexpr std::size_t kFilesMax = 100;
+  std::vector<std::filesystem::path> files(request.files.begin(), request.files.end());
+  for (std::size_t i = 0; i < std::min(files.size(), kFilesMax); ++i) {
+    const std::filesystem::path folder = files[i].parent_path();
+    const std::string text = text_if_readable(files[i]);
+    files_ += text + "\n";
+    std::ranges::copy(values_in_env_file(folder / ".env"), std::back_inserter(values_));
+    // `include` and `extends` name further files.
+    for (const Regex::Match& name : Regex(R"((^|[\s"'\[])([\w./-]{1,200}\.ya?ml))").matches_in(text)) {
+      const std::filesystem::path file = (folder / name[2]).lexically_normal();
+      const bool has_services = text_if_readable(file).find("services:") != std::string::npos;
+      if (has_services && std::ranges::count(files, file) == 0) files.push_back(file);
+    }
+  }
   replace_all(files_, "$$", "$ ");
   for (const Regex::Match& reference : Regex(R"(\$\{?([A-Za-z_]\w*))").matches_in(files_)) {
     if (const char* const value = std::getenv(reference[1].c_str())) values_.emplace_back(value);
   }
-  for (const std::filesystem::path& folder : {std::filesystem::path(request.files.front()).parent_path(), std::filesystem::path()})
-    std::ranges::copy(values_in_env_file(folder / ".env"), std::back_inserter(values_));
+  std::ranges::copy(values_in_env_file(".env"), std::back_inserter(values_));
   const nlohmann::json leaves = nlohmann::json::parse(translation, nullptr, false).flatten();
   for (const auto& [path, leaf] : leaves.items()) {
     if (leaf.is_string() && path.find("/environment/") != std::string::npos) values_.push_back(leaf);
@@ -58,6 +72,7 @@ OutsideValues::OutsideValues(const Request& request, const std::string& translat
 }
 
 bool OutsideValues::may_be_in(const std::string& path, const std::string& text) const {
+  if (std::ranges::any_of(values_, [&](const std::string& value) { return text.find(value) != std::string::npos; })) return true;
   static const Regex kSetting("/(command|entrypoint|healthcheck|user|working_dir)(/[0-9]+)?$");
   if (path.find("/environment/") == std::string::npos) return !kSetting.matches_in(path).empty() && files_.find(text) == std::string::npos;
   const std::string name = path.substr(path.rfind('/') + 1);

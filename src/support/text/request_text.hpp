@@ -18,7 +18,7 @@ inline constexpr std::string_view kVariablePlaceholder = "{env.";
 /// True for "Name: value".
 [[nodiscard]] bool is_header(std::string_view text);
 /// Calls `visit` with the position and length of each part of the header that may be secret, from left to right. That is the whole value,
-/// except for placeholders such as {key}. A routine header such as Accept has no secret, and neither has a header with {env.NAME}.
+/// except for placeholders such as {key}, and the label of a variable, as in "Bearer {env.NAME}". A routine header has no secret.
 void for_each_secret_of_header(std::string_view header, const std::function<void(std::size_t begin, std::size_t size)>& visit);
 /// Returns the header with each of these parts replaced by the result of `replacement`.
 [[nodiscard]] std::string header_with_secrets_replaced(const std::string& header,

@@ -9,6 +9,7 @@
 #include <cctype>
 #include <charconv>
 #include <fstream>
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "src/support/text/replace_all.hpp"
@@ -21,6 +22,7 @@ namespace {
 constexpr int kNestedCommandsMax = 4;
 constexpr std::size_t kRepeatedSecretMin = 3;  // a shorter text occurs by chance in every message
 constexpr std::size_t kUnnamedSecretMin = 6;   // shorter values of variables and headers are mostly settings, such as "info" or 8080
+constexpr std::size_t kUnnamedCodeMin = 4;     // for a mix of letters and digits
 
 struct ShellLetter {
   std::size_t begin = 0, end = 0;  ///< in the command, with the backslash before it
@@ -129,7 +131,7 @@ class SecretFinder {
   /// Adds the words that may be commands themselves to `nested`.
   void search_command(const ShellText& command, std::vector<ShellText>& nested) {
     std::string before;
-    bool redis_cli = false, in_headers = false;
+    bool redis_cli = false, curl = false, in_headers = false;
     for (const ShellText& word : shell_words_of(command)) {
       const std::string& text = word.text;
       in_headers = (in_headers || before == "headers") && is_header(text);
@@ -137,6 +139,8 @@ class SecretFinder {
       if (in_headers || (is_curl_header && std::ranges::none_of(word.letters, &ShellLetter::expands))) search_header(word);
       const bool after_option = before.starts_with('-') && std::all_of(before.begin(), before.end(), is_in_setting_name);
       if (after_option && !text.starts_with("--") && (names_a_secret(before) || (redis_cli && before == "-a"))) hide(word, 0, text.size());
+      if (curl && (before == "-b" || before == "--cookie") && text.find('=') != std::string::npos)
+        hide(word, text.find('=') + 1, text.size());
       const bool user = before == "-u" || before == "--user" || text.starts_with("--user=");
       if (user && text.find(':') != std::string::npos && text.find("://") == std::string::npos) hide(word, text.find(':') + 1, text.size());
       if (const std::size_t skipped = text.starts_with("--at=") ? 5 : 0; skipped > 0 || before == "--at") {
@@ -147,6 +151,7 @@ class SecretFinder {
       search_settings(word, text.starts_with('-') || before == "env" || before == "export" || before == "-e" || before == "--env");
       if (text.find_first_of(" \t\n'\"\\") != std::string::npos) nested.push_back(word);
       redis_cli = redis_cli || text.ends_with("redis-cli") || text.ends_with("valkey-cli");
+      curl = curl || text.ends_with("curl");
       before = text;
     }
   }
@@ -210,7 +215,10 @@ class SecretFinder {
   /// Returns `end`.
   std::size_t hide(const ShellText& word, std::size_t begin, std::size_t end) {
     if (begin >= end || word.letters[begin].expands) return end;
-    if (word.text.substr(begin, end - begin).find(kVariablePlaceholder) != std::string::npos) return end;
+    for (const std::string_view placeholder :
+         std::array<std::string_view, 5>{kVariablePlaceholder, "{key", "{value", "{request_id}", "{client_id}"}) {
+      if (word.text.substr(begin, end - begin).find(placeholder) != std::string::npos) return end;
+    }
     values.push_back(word.text.substr(begin, end - begin));
     if (std::string decoded = without_percent_escapes(values.back()); decoded != values.back()) values.push_back(std::move(decoded));
     mark(word, begin, end);
@@ -231,11 +239,14 @@ Secrets::Secrets(std::string_view command) {
   for (std::size_t i = 0; i < command.size(); ++i) {
     if (!found.hidden[i]) {
       command_ += command[i];
-    } else if (i == 0 || !found.hidden[i - 1]) {
-      command_ += kHidden;
+      continue;
     }
+    if (i == 0 || !found.hidden[i - 1]) {
+      command_ += kHidden;
+      replaced_.emplace_back();
+    }
+    replaced_.back() += command[i];
   }
-  is_empty_ = found.values.empty() && found.header_values.empty();
   for (const std::string& value : found.values) {
     // A password such as "postgres" may also be the name of a program or a role. Hiding that name would garble reports, and reveal the
     // password.
@@ -257,9 +268,18 @@ void Secrets::add(const Secrets& other) {
 }
 
 void Secrets::add_value(const std::string& value) {
-  if (value.size() < kUnnamedSecretMin) return;
+  const bool is_word_or_number =
+      value.find_first_of("0123456789") == std::string::npos || value.find_first_not_of("0123456789.") == std::string::npos;
+  if (value.size() < (is_word_or_number ? kUnnamedSecretMin : kUnnamedCodeMin)) return;
   insert(value);
   insert(percent_encoded(value));
+  for (const bool only_ascii : {false, true}) {
+    const std::string json = nlohmann::json(value).dump(-1, ' ', only_ascii, nlohmann::json::error_handler_t::replace);
+    insert(json.substr(1, json.size() - 2));
+  }
+  const std::size_t at = value.rfind('@'), colon = value.rfind(':', at);  // as in user:password@host
+  if (at != std::string::npos && colon != std::string::npos && at - colon > kUnnamedSecretMin)
+    insert(value.substr(colon + 1, at - colon - 1));
   // Logs and traces are split into lines, and a key in PEM format has several.
   for (std::size_t begin = 0, end = 0; begin < value.size(); begin = end + 1) {
     end = std::min(value.find('\n', begin), value.size());

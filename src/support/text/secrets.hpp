@@ -13,7 +13,7 @@ namespace clio {
 ///
 /// A password is recognised in these places, even inside a quoted command:
 /// - in `NAME=VALUE`, `--NAME VALUE` and `"NAME": "VALUE"`, where NAME is a word such as `password`, `secret` or `token`;
-/// - in a URI, in `--user NAME:VALUE`, and after `redis-cli -a`;
+/// - in a URI, in `--user NAME:VALUE`, and after `redis-cli -a` or `curl -b`;
 /// - in an HTTP header that is not routine, after `-H` or `--header`, or in a JSON list called "headers".
 /// A value that the shell expands, such as `$PGPASSWORD`, is not a secret. Neither is the placeholder {env.NAME}, but its value is.
 class Secrets {
@@ -27,9 +27,11 @@ class Secrets {
   /// Makes hidden_in() hide a value that is secret because of its source, unless it is so short that it would also occur by chance.
   void add_value(const std::string& value);
 
-  [[nodiscard]] bool empty() const { return is_empty_; }
+  [[nodiscard]] bool empty() const { return replaced_.empty(); }
   /// The command with *** in place of each password.
   [[nodiscard]] const std::string& command() const { return command_; }
+  /// The text that each *** in command() replaces.
+  [[nodiscard]] const std::vector<std::string>& replaced() const { return replaced_; }
   /// Returns `text`, such as an error message of the command, with every occurrence of a password replaced by ***.
   [[nodiscard]] std::string hidden_in(std::string text) const;
   /// Rewrites a file, or each file in a directory, with hidden_in(). The path need not exist.
@@ -39,7 +41,7 @@ class Secrets {
   void insert(const std::string& value);
 
   std::string command_;
-  bool is_empty_ = true;
+  std::vector<std::string> replaced_;
   std::vector<std::string> values_;  ///< the longest first
 };
 

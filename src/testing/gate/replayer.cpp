@@ -17,6 +17,7 @@
 #include "src/analysis/report/commit.hpp"
 #include "src/simulator/runtime/client_process.hpp"
 #include "src/simulator/runtime/scratch.hpp"
+#include "src/support/text/request_text.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/testing/gate/checks.hpp"
 #include "src/testing/gate/kept_secret.hpp"
@@ -104,6 +105,9 @@ class Replayer {
     if (plan_.hides_password && std::ranges::any_of(plan_.runs, lacks_password)) {
       const fs::path file = here_ / (fs::exists(here_ / kReplayPlanFile) ? kReplayPlanFile : kReplayScript);
       return "the password was removed from the saved run; replace *** with the password in " + file.string();
+    }
+    for (const auto& [name, value] : variables_in(plan_.runs.front().command)) {
+      if (!value) return "the run's requests contain {env." + name + "}; set that environment variable";
     }
     if (fs::is_directory(project_)) return "";
     return "the run's commands must run in " + project_.string() + ", which is not a directory; set CLIO_PROJECT to the project's path";

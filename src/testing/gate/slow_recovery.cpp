@@ -24,7 +24,9 @@ bool may_only_be_slow(const Run& run, const Case& one) {
 }  // namespace
 
 Warning slow_recovery_remark() {
-  return {kSlowRecovery, "the servers were slow to recover, so Clio repeated some runs and waited longer; set \"liveness\" to your limit"};
+  return {kSlowRecovery,
+          "the servers were slow to recover, so Clio repeated some runs and waited longer; set \"liveness\" in the subject's \"settings\" "
+          "to your limit"};
 }
 
 bool recovers_later(Run& run, run::Scenario scenario, const Case& one, const Config& config, run::Site site) {

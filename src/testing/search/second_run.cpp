@@ -120,6 +120,7 @@ SecondRun run_again(const Subject& subject, const Scenario& scenario, const Site
   second.difference = first_difference(first.folder, site.folder, files);
   if (!second.difference.empty()) return second;
   fs::rename(site.folder / files.trace, first.folder / files.trace);
+  if (fs::exists(site.folder / files.capture)) fs::rename(site.folder / files.capture, first.folder / files.capture);
   fs::remove_all(site.folder);
   return second;
 }

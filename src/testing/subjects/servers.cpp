@@ -84,8 +84,7 @@ Order ServersSubject::order_of(const Scenario& scenario, const Site& site, const
               .outputs = {.history = folder / files.history, .record = data / "record.json"}};
   if (!servers().are_started()) return order;
   order.outputs.folder = data;
-  if (site.captures && site.keep == Site::Keep::everything && scenario.plan && traits().repeats)
-    order.outputs.pcap = folder / files.capture;
+  if (site.captures && site.keep == Site::Keep::everything && traits().repeats) order.outputs.pcap = folder / files.capture;
   order.skips_checks = site.skips_checks;
   order.stops_at_exit = may_stop_at_exit(site);
   if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))

@@ -16,6 +16,7 @@ TEST(SecretsOfCommands, IncludeEveryHeaderThatIsNotRoutine) {
   EXPECT_EQ(api.command(), R"({"headers":["Accept: text/plain","Cookie: ***","X-Client: c{client_id}","A: b {env.C}"],"a":"b: c"})");
   EXPECT_EQ(api.hidden_in("abcdef1, $2y$ghijkl and %242y%24ghijkl"), "***, *** and ***");
   EXPECT_EQ(Secrets(R"(curl -H 'X-Key: abc-{key}' -H "X-Id: $ID")").command(), R"(curl -H 'X-Key: ***{key}' -H "X-Id: $ID")");
+  EXPECT_EQ(Secrets("curl -H 'Cookie: a=abcd; user={env.A}; b=efgh'").command(), "curl -H 'Cookie: ***; user={env.A}***'");
   EXPECT_TRUE(Secrets("GET /kv?token={env.TOKEN}").empty());
 }
 

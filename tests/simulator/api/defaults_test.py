@@ -83,6 +83,7 @@ class Secrets(DefaultsTest):
         self.assertEqual(self.files_with_secret(), [])
         self.assertIn("The replay has the same bytes", self.run_command(1, CLIO, "replay", self.saved_run()))
         del os.environ["T"]
+        self.assertIn("set that environment variable", self.run_command(2, CLIO, "replay", self.saved_run()))
         self.assertIn("the environment variable T is not set", self.gate(2))
 
     def test_try_saves_a_variable_in_place_of_a_header(self):
@@ -94,11 +95,16 @@ class Secrets(DefaultsTest):
         os.environ["CLIO_HEADER_X_KEY"] = SECRET
         self.assertIn("is violated", self.run_command(1, CLIO, "gate", "clio-try.json", "--shrink", "1"))
 
+    def test_try_saves_variables_in_place_of_the_secrets_of_a_command(self):
+        curl = f"curl -s -H 'X-Key: {SECRET}' -b sid=c-secret2 {{address}}/{{key}}"
+        self.try_store(0, "none", "--api", "command", "--nodes", "1", write=curl + "/{value} -X PUT", read=curl)
+        saved = (self.folder / "clio-try.json").read_text()
+        self.assertIn("-H 'X-Key: {env.CLIO_SECRET}' -b sid={env.CLIO_SECRET_2} ", saved)
+
     def test_a_capture_is_written_only_on_request(self):
         self.write_gate_with("Cookie: {env.T}")
         self.gate(1, "--pcap")
-        self.assertEqual(self.files_with_secret(), [str(path.resolve()) for path in self.saved_run().glob("smallest.pcapng")])
-        self.assertTrue((self.saved_run() / "smallest.pcapng").exists())
+        self.assertEqual(sorted(map(os.path.basename, self.files_with_secret())), ["smallest.pcapng", "traffic.pcapng"])
 
 
 class LiveKeys(DefaultsTest):
@@ -136,7 +142,7 @@ class LiveKeys(DefaultsTest):
 
 class Passes(DefaultsTest):
     def test_another_way_to_say_that_a_key_is_missing_needs_a_rule(self):
-        for quirk in "then-404-entry-has-no-data", "then-410-gone", "then-500-key-not-found":
+        for quirk in "then-404-entry-has-no-data", "then-410-gone", "then-500-key-not-found", "then-404-key-not-found-on-this-node":
             self.write_gate(quirk, ONE_CRASH)
             self.assertIn("may mean that the store has lost the value", self.gate(3), quirk)
         self.write_gate("then-410-gone", ONE_CRASH, {"missing": ["404 no such key", "410 gone"]})
