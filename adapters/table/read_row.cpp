@@ -237,6 +237,9 @@ std::string TableReader::read_given(Operation& row) {
   }
   if (row.kind == Kind::cas) {
     if (columns_.has(Field::expected)) {
+      if (may_omit_expected_zero())
+        return "found a cas without the field " + shown(columns_[Field::expected].name) +
+               ", so it may have expected 0 or no value; write 0 or null there. In Go, remove the field's omitempty tag";
       if (std::string wrong = value(Field::expected, Spellings::Use::answered, row.expected); !wrong.empty()) return wrong;
       if (text.text.empty() && new_values_ < cells_.size() && !cells_[new_values_].text.empty()) {
         columns_.use(new_values_);

@@ -49,6 +49,13 @@ std::optional<bool> TableReader::has_found(const Cell& answer) const {
   return answer.text.empty() ? std::optional(false) : std::nullopt;
 }
 
+/// True if the row has no expected value, and the encoder may have omitted a 0.
+bool TableReader::may_omit_expected_zero() {
+  if (cell(Field::expected).type != Cell::Type::missing || columns_[Field::expected].has_zero || !null_spelling_.is_null()) return false;
+  const bool starts_at_zero = options_.initial.value_or(builder_.header().initial) == Value(0);
+  return starts_at_zero || columns_[Field::value].has_zero || (presence_ && !columns_[Field::value].letters);
+}
+
 bool TableReader::may_have_zero_values(const Value& initial) const {
   const auto has_zero_everywhere = [&](Field field) { return columns_[field].has_zero && columns_[field].filled == columns_.rows(); };
   const auto omits_false = [&](std::size_t c) { return is_only_ever_true(columns_[c]) && columns_[c].filled < columns_.rows(); };

@@ -121,6 +121,7 @@ class TableReader {
   struct ZeroSurvey;
   void find_presence_flag();
   void look_at_zero_values();
+  [[nodiscard]] bool may_omit_expected_zero();
   [[nodiscard]] bool may_have_zero_values(const Value& initial) const;
   ZeroSurvey survey_zero_values(std::string_view zero);
   void find_zero_cells(const ZeroSurvey& survey);

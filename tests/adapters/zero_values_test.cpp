@@ -81,6 +81,12 @@ TEST(ZeroValues, AnOmittedFlagIsFalse) {
   EXPECT_EQ(answer_to(unacknowledged).verdict, "refused");
 }
 
+TEST(ZeroValues, AnOmittedExpectedValueIsAmbiguousIfZeroIsAValue) {
+  const std::string omitted = R"("op":"cas","value":5,"swapped":true)", given = R"("op":"cas","expected":5,"value":6,"swapped":true)";
+  EXPECT_EQ(go_verdict({omitted, given}), "satisfied");
+  EXPECT_EQ(go_verdict({R"("op":"put","value":0)", omitted, given}), "refused");
+}
+
 TEST(ZeroValues, FieldsThatAnOperationDoesNotUseAreIgnored) {
   const auto dump = [](const std::string& last) {
     return R"([{"ClientId":0,"Input":{"Op":"get","Old":0,"New":0},"Call":1,"Output":{"Ok":false,"Exists":false,"Value":0,"Unknown":false},"Return":2},
