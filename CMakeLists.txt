@@ -13,6 +13,9 @@ include(cmake/platform.cmake)
 add_subdirectory(checker)
 add_subdirectory(adapters)
 if(CLIO_BUILD_PROGRAM)
+  if(NOT EMSCRIPTEN)  # see cmake/browser_libraries.cmake
+    include(cmake/libraries.cmake)
+  endif()
   add_subdirectory(src)
   if(EMSCRIPTEN)  # the playground is all that a browser runs
     return()

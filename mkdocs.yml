@@ -80,6 +80,7 @@ nav:
           - adapters/formats/native/README.md
           - adapters/formats/lecture/README.md
           - docs/formats/gate.md
+          - docs/formats/saved-run.md
           - docs/formats/server-file.md
           - docs/formats/scenario.md
           - docs/formats/maelstrom-scenario.md

@@ -5,9 +5,10 @@ set_target_properties(clio_recorder PROPERTIES EXPORT_NAME recorder)
 target_compile_features(clio_recorder INTERFACE cxx_std_17)
 target_link_libraries(clio_recorder INTERFACE Threads::Threads)
 
-# Everything that turns something into a history.
-file(GLOB_RECURSE clio_adapters_sources CONFIGURE_DEPENDS *.cpp)
-list(FILTER clio_adapters_sources EXCLUDE REGEX "/adapters/systems/")  # programs of their own
+# Everything that turns something into a history. The sources of base are compiled into this library, because another would need more batches.
+file(GLOB_RECURSE clio_adapters_sources CONFIGURE_DEPENDS *.cpp ${PROJECT_SOURCE_DIR}/base/*.cpp)
+list(FILTER clio_adapters_sources EXCLUDE REGEX "/(adapters/systems|base/sockets)/[a-z_]+[.]cpp$")  # only programs link these
+find_package(Boost 1.74 ${clio_required})
 find_package(simdjson ${clio_required})
 find_package(ZLIB ${clio_required})
 find_package(zstd ${clio_required})
@@ -28,16 +29,16 @@ add_custom_command(OUTPUT ${clio_shipped}
 add_custom_target(clio_shipped_objects DEPENDS ${clio_shipped})
 
 clio_tiered_library(clio_adapters SOURCES ${clio_adapters_sources}
-  HOT adapters/lint unwritten_reads edn/lexer events/pairing json/fast_json "text/(line_cursor|utf8)" "table/(read_row|read_row_times|read_values)"
+  HOT lint/lint load/lines unwritten_reads edn/lexer events/pairing json/fast_json "text/(encoding|line_cursor|utf8)" "table/(read_row|read_row_times|read_values)"
       read_columnar "csv/(csv_rows|read_csv)" elle/transactions "jepsen/(jepsen_history|plain_event)" read_recording
       "native/(fast_call_line|fast_line|line|native_reader|plain_line)" "plume/(plume_line|read_plume)" "lua_(machine|values)"
   # What looks at a file once, or at few lines of it, and formats whose files are small.
-  ONCE adapters/format asked_durations moved_times folder_contents session_files "input/(files|other_files|temporary|unrecognised)"
+  ONCE load/format asked_durations moved_times folder_contents session_files "files/(files|temporary)" "load/(other_files|unrecognised)"
        configuration_text shell_word shipped object_workload native_header recording/torn "jepsen/(advice|nemesis)"
        "formats/(axe|etcd|fastlin|lecture|limo|maelstrom|porcupine|schedule|viper)/[a-z_]+" "table/(advice|column_questions|command|doubts|rules|read_as|skipped_lines|write_results)"
-       names/hints adapters/rereading adapters/weighing)
+       names/hints "load/(rereading|weighing)")
 target_sources(clio_adapters PRIVATE ${clio_shipped})
-target_include_directories(clio_adapters SYSTEM PRIVATE ${CLIO_LUA_HEADERS})
+target_include_directories(clio_adapters SYSTEM PRIVATE ${CLIO_LUA_HEADERS} ${Boost_INCLUDE_DIRS} ${CLIO_UTFCPP_HEADERS})
 add_library(clio::adapters ALIAS clio_adapters)
 set_target_properties(clio_adapters PROPERTIES EXPORT_NAME adapters)
 target_link_libraries(clio_adapters PUBLIC clio_checker PRIVATE $<BUILD_INTERFACE:clio_build_options> $<BUILD_INTERFACE:${CLIO_LUA}> $<INSTALL_INTERFACE:clio::lua> simdjson::simdjson ZLIB::ZLIB zstd::libzstd_shared)

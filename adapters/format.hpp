@@ -14,6 +14,7 @@
 #include "checker/history/duration.hpp"
 #include "checker/history/history.hpp"
 #include "checker/limits.hpp"
+#include "checker/support/padding.hpp"
 #include "checker/support/result.hpp"
 
 namespace clio {
@@ -101,7 +102,6 @@ struct Format {
   bool takes_columns = false;                               ///< whether ReadOptions::columns means something to it
 };
 
-inline constexpr std::size_t kPaddingBytes = 64;
 inline constexpr std::size_t kBeginningBytes = 4096;  ///< what a format is recognised by
 
 /// All formats, in order of recognition.

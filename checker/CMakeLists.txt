@@ -1,10 +1,11 @@
-# The verdict library. Depends on the standard library, Boost.Graph (headers) and CaDiCaL only.
+# The verdict library. Depends on the standard library, Boost.Graph and UTF8-CPP (headers), and CaDiCaL only.
 file(GLOB_RECURSE clio_checker_sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER clio_checker_sources EXCLUDE REGEX "/checker/platform/[a-z]+\\.cpp$")  # cmake/platform.cmake chooses one
 find_package(Boost 1.74 ${clio_required})
 find_library(CLIO_CADICAL cadical ${clio_required})
-if(NOT Boost_FOUND OR NOT CLIO_CADICAL)
-  message(STATUS "Clio: clio::checker is left out, since Boost or CaDiCaL is not installed")
+find_path(CLIO_UTFCPP_HEADERS utf8cpp/utf8.h ${clio_required})
+if(NOT Boost_FOUND OR NOT CLIO_CADICAL OR NOT CLIO_UTFCPP_HEADERS)
+  message(STATUS "Clio: clio::checker is left out, since Boost, CaDiCaL or UTF8-CPP is not installed")
   return()
 endif()
 
@@ -15,18 +16,17 @@ clio_tiered_library(clio_checker SOURCES ${clio_checker_sources}
       "linearizable/(chains|eager|insertion|lifo_search|object_search|object_system|own_order_of_[a-z]+|register_[a-z]+|time_order|zones)"
       "transactional/(causal_past|list_accesses|order_graph|orders|read_atomic|read_committed|register_accesses)"
       "transactional/(session_guarantees|transactional|transactions|version_spans)" "versions/(indexed_writes|interleaving|stale_pair|sweep)"
-      "explain/(first_wrong|removal|removal_sources)" "scans/(expansion|objections|timed_order)" objects/certain_order "history/(final_reads|history|value|value_bytes|versions)" "checker/(across_keys|limits)"
+      "minimise/(first_wrong|removal|removal_sources)" "scans/(expansion|objections|timed_order)" objects/certain_order "history/(final_reads|history|value|value_bytes|versions)" "checker/(across_keys|limits)" support/characters
       "measures/(missed_writes|staleness|two_atomicity)" "objects/(counter|register|user)_space" base_relations
       "validate/(causality|closed|closed_reads|definition|reads_apart|replay|snapshots|transactions|versions)"
   # What finds words for a violation that has been found, and what works on few operations.
   ONCE "explain/(objects/)?[a-z_]+_(story|teller)" "asynchronous/(counterexamples|stories)" "(models|textbook)/[a-z_]+" validate/schedules
-       "explain/(ambiguous_cas|anomaly|cause|complete_picture|contradiction|core|describe|difference|explain|explaining_time|headline|inquiry)"
-       "explain/(offered_answers|phrases|right_answers|rounded_time|sentence|short_values|story|suspect|version_words|words)"
-       "checker/(check|decisions|future_reads|inference|unsure_cas|verdict)" history/duration history/notes support/assert support/nearest)
+       "explain/(cause|explain|headline|sentence|story)" "minimise/(ambiguous_cas|complete_picture|explaining_time)" "(diagnose|wording)/[a-z_]+"
+       "checker/(applicability|check|decisions|future_reads|inference|unsure_cas|verdict)" history/duration support/assert support/nearest)
 target_sources(clio_checker PRIVATE $<TARGET_OBJECTS:clio_platform>)
 add_library(clio::checker ALIAS clio_checker)
 set_target_properties(clio_checker PROPERTIES EXPORT_NAME checker)
 target_include_directories(clio_checker PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
-target_include_directories(clio_checker SYSTEM PRIVATE ${Boost_INCLUDE_DIRS})
+target_include_directories(clio_checker SYSTEM PRIVATE ${Boost_INCLUDE_DIRS} ${CLIO_UTFCPP_HEADERS})
 target_link_libraries(clio_checker PUBLIC Threads::Threads PRIVATE $<BUILD_INTERFACE:clio_build_options> $<BUILD_INTERFACE:${CLIO_CADICAL}> $<INSTALL_INTERFACE:clio::cadical>)
 target_compile_features(clio_checker PUBLIC cxx_std_20)

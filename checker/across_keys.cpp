@@ -23,9 +23,9 @@
 #include "checker/engines/stage.hpp"
 #include "checker/engines/transactional/accesses.hpp"
 #include "checker/engines/transactional/guesses.hpp"
-#include "checker/explain/removal.hpp"
 #include "checker/graph/graph.hpp"
 #include "checker/inference.hpp"
+#include "checker/minimise/removal.hpp"
 #include "checker/support/sort_and_unique.hpp"
 
 namespace clio {

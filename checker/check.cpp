@@ -9,32 +9,16 @@
 #include <utility>
 
 #include "checker/across_keys.hpp"
-#include "checker/asynchronous/asynchronous.hpp"
 #include "checker/decisions.hpp"
-#include "checker/engines/counter_bounds.hpp"
 #include "checker/future_reads.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/models/needs.hpp"
-#include "checker/scans/scans.hpp"
-#include "checker/textbook/textbook.hpp"
 #include "checker/unsure_cas.hpp"
 #include "checker/versions/no_op_updates.hpp"
 
 namespace clio {
 namespace {
-
-/// Of objects other than registers.
-bool judged_for(const Model& model, const History& history) {
-  if (judged_by_bounds(model, history)) return true;
-  switch (model.judged) {
-    case Judged::registers: return false;
-    case Judged::versioned_transactions:
-    case Judged::versioned: return history.object() == Object::list || history.object() == Object::set;
-    case Judged::any_object: return true;
-  }
-  return false;
-}
 
 /// The check across keys is incomplete, so the violation of another model may be the only evidence against linearizable.
 void refute_by_weaker_model(const History& history, std::span<const Verdict> verdicts, Verdict& linearizable) {
@@ -52,7 +36,8 @@ std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::spa
   const History& history = relations.history();
   CheckOptions own = options;
   FutureReadCheck future_reads(relations, options);
-  versions::NoOpCheck no_ops(history, options);
+  const auto recheck = [](const History& other, const Model& model, const CheckOptions& its) { return check(other, model, its); };
+  versions::NoOpCheck no_ops(history, options, recheck);
   const auto doubt = [&](Verdict& verdict) {
     future_reads.settle(verdict);
     no_ops.settle(verdict);
@@ -81,38 +66,6 @@ std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::spa
   }
   return verdicts;
 }
-
-}  // namespace
-
-std::string not_applicable(const History& history, const Model& model) {
-  if (history.header().version_order) {
-    if (history.object() != Object::register_ || history.has_scans()) return "--version-order supports only histories of registers that have no scans";
-    if (textbook::is_schedule_model(model)) return "it checks the order of a schedule's steps, and cannot be combined with --version-order";
-  }
-  if (textbook::is_schedule_model(model)) return textbook::not_applicable(history);
-  if (model == kKafka || kafka::is_kafka(history.header())) return kafka::not_applicable(history, model);
-  if (std::string why = history.transactional() ? "" : scans::not_applicable(history, model); !why.empty()) return why;
-  if (model.change != Change::none) return asynchronous::not_applicable(history, model);
-  if (model.needs_times && !history.timed() && !history.empty()) return "the history has no times";
-  const Object object = history.object();
-  if (object != Object::register_ && !judged_for(model, history)) {
-    const bool only_without = object == Object::counter && is_counter_guarantee(model);
-    return "it is not defined for " + std::string(only_without ? "transactions on a " : "a ") + std::string(name_of(object));
-  }
-  const std::vector<int> signs = judged_by_bounds(model, history) ? signs_of_deltas(history) : std::vector<int>();
-  if (const auto mixed = std::find(signs.begin(), signs.end(), 0); mixed != signs.end()) {
-    const Value& name = history.key_name(static_cast<KeyId>(mixed - signs.begin()));
-    return (name.is_null() ? "the counter" : "the counter " + name.to_json()) +
-           " has both positive and negative adds, so a read does not reveal which adds it saw; this model needs all adds to have the same sign";
-  }
-  if (history.transactional() && model.unit == Unit::operation) {
-    return "it is defined over single operations, and the history has transactions" +
-           (model == kLinearizable ? ": the equivalent for transactions is strict-serializable" : model == kSequential ? std::string(": the equivalent for transactions is serializable") : std::string());
-  }
-  return {};
-}
-
-namespace {
 
 /// A log that the reader has found to have no result cannot pass (ReadOptions::allow_untested).
 std::vector<Verdict> unless_untested(std::vector<Verdict> verdicts, const History& history) {

@@ -14,13 +14,14 @@
 #include <string>
 #include <utility>
 
+#include "checker/applicability.hpp"
 #include "checker/asynchronous/asynchronous.hpp"
 #include "checker/engines/late_sources.hpp"
-#include "checker/explain/earliest_core.hpp"
 #include "checker/explain/explain.hpp"
 #include "checker/history/as_built_in.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
+#include "checker/minimise/earliest_core.hpp"
 #include "checker/platform/platform.hpp"
 #include "checker/scans/scans.hpp"
 #include "checker/schedule.hpp"
@@ -372,7 +373,11 @@ std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<con
         models[i]->change == Change::none) {
       staged.push_back(&verdicts[i]);  // which says why
     } else if (textbook::is_schedule_model(*models[i])) {
-      verdicts[i] = textbook::decide(relations.history(), *models[i], options);
+      const auto recheck = [](const History& other, const Model& model, const CheckOptions& its) {
+        const Model* const one[] = {&model};
+        return std::move(decide_models(BaseRelations(other), one, its).front());
+      };
+      verdicts[i] = textbook::decide(relations.history(), *models[i], options, recheck);
       if (options.decided) options.decided(verdicts[i]);
     } else if (by_offsets(*models[i])) {
       verdicts[i] = kafka::decide(relations, *models[i]);

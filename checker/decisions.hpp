@@ -4,7 +4,8 @@
 #include <span>
 #include <vector>
 
-#include "checker/check.hpp"
+#include "checker/check_options.hpp"
+#include "checker/relations/base_relations.hpp"
 #include "checker/schedule.hpp"
 
 namespace clio {

@@ -15,9 +15,9 @@
 #include "checker/decisions.hpp"
 #include "checker/engines/late_sources.hpp"
 #include "checker/explain/story.hpp"
-#include "checker/explain/words.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/inference.hpp"
+#include "checker/wording/words.hpp"
 
 namespace clio {
 namespace {

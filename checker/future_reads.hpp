@@ -4,7 +4,8 @@
 #include <optional>
 #include <vector>
 
-#include "checker/check.hpp"
+#include "checker/check_options.hpp"
+#include "checker/relations/base_relations.hpp"
 
 namespace clio {
 

@@ -16,7 +16,7 @@
 #include <utility>
 
 #include "checker/across_keys.hpp"
-#include "checker/check.hpp"
+#include "checker/applicability.hpp"
 #include "checker/engines/counter_bounds.hpp"
 #include "checker/engines/late_sources.hpp"
 #include "checker/engines/linearizable/attempt.hpp"

@@ -4,7 +4,7 @@ set(CMAKE_POSITION_INDEPENDENT_CODE OFF)  # a module stands alone
 
 set(clio_headers ${PROJECT_BINARY_DIR}/headers)
 file(MAKE_DIRECTORY ${clio_headers})
-foreach(header IN ITEMS boost nlohmann xxhash.h xxh3.h)
+foreach(header IN ITEMS boost nlohmann uriparser utf8cpp xxhash.h xxh3.h)
   file(CREATE_LINK /usr/include/${header} ${clio_headers}/${header} SYMBOLIC)
 endforeach()
 include_directories(SYSTEM ${clio_headers})
@@ -38,6 +38,10 @@ add_library(ZLIB::ZLIB ALIAS clio_zlib)
 
 clio_library(clio_zstd libzstd/lib common/*.c decompress/*.c)
 add_library(zstd::libzstd_shared ALIAS clio_zstd)
+
+clio_library(clio_utf8proc utf8proc utf8proc.c)
+set(CLIO_UTFCPP_HEADERS ${clio_headers})
+add_library(clio_uriparser INTERFACE)  # the playground calls none of its functions
 
 clio_library(clio_lua lua5.4/src l*.c)
 get_target_property(sources clio_lua SOURCES)

@@ -10,9 +10,3 @@ if(TARGET clio_checker)
   target_include_directories(clio_checker PUBLIC
     $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}/clio>)
 endif()
-# The deprecated headers stand in a folder of their own, and keep their released paths.
-if(TARGET clio_adapters)
-  file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include_deprecated)
-  file(CREATE_LINK ${PROJECT_SOURCE_DIR}/deprecated ${PROJECT_BINARY_DIR}/include_deprecated/clio SYMBOLIC)
-  target_include_directories(clio_adapters INTERFACE $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include_deprecated> $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/deprecated>)
-endif()

@@ -4,13 +4,21 @@
 # root, which is include/clio/ there; include_folder.cmake does the same for the build tree.
 include(CMakePackageConfigHelpers)
 
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/checker ${PROJECT_SOURCE_DIR}/deprecated/adapters DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/clio FILES_MATCHING PATTERN "*.hpp")
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/adapter_headers.txt)
-file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/adapter_headers.txt clio_adapter_headers REGEX "^adapters/")
-foreach(header IN LISTS clio_adapter_headers)
-  cmake_path(GET header PARENT_PATH folder)
-  install(FILES ${PROJECT_SOURCE_DIR}/${header} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/clio/${folder})
-endforeach()
+# The headers that docs/compatibility.md names, and those that they include.
+file(GLOB clio_public_headers RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS checker/history/*.hpp checker/models/*.hpp checker/relations/*.hpp checker/measures/*.hpp)
+list(APPEND clio_public_headers checker/check.hpp adapters/format.hpp adapters/lint.hpp adapters/objects/lua_object.hpp adapters/process_memory.hpp)
+set(clio_installed_headers "")
+while(clio_public_headers)
+  list(POP_FRONT clio_public_headers header)
+  if(NOT header IN_LIST clio_installed_headers)
+    list(APPEND clio_installed_headers ${header})
+    cmake_path(GET header PARENT_PATH folder)
+    install(FILES ${PROJECT_SOURCE_DIR}/${header} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/clio/${folder})
+    file(STRINGS ${PROJECT_SOURCE_DIR}/${header} included REGEX "^#include \"")
+    list(TRANSFORM included REPLACE "^#include \"([^\"]+)\".*" "\\1")
+    list(APPEND clio_public_headers ${included})
+  endif()
+endwhile()
 install(FILES ${PROJECT_SOURCE_DIR}/adapters/formats/recording/recorder.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/clio)
 
 install(TARGETS clio RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
@@ -64,7 +72,5 @@ foreach(page IN ITEMS README.md CHANGELOG.md GLOSSARY.md CONTRIBUTING.md ARCHITE
   cmake_path(GET page PARENT_PATH folder)
   install(FILES ${PROJECT_SOURCE_DIR}/${page} DESTINATION ${clio_pages}/${folder})
 endforeach()
-install(FILES ${PROJECT_SOURCE_DIR}/src/apps/c_api/clio.h DESTINATION ${clio_pages}/src/c_api)  # its path in releases up to 0.6.0
-install(FILES ${PROJECT_SOURCE_DIR}/tests/testing/search/README.md DESTINATION ${clio_pages}/tests/search)  # likewise
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${PROJECT_SOURCE_DIR}/histories DESTINATION ${clio_pages} USE_SOURCE_PERMISSIONS)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/adapters ${PROJECT_SOURCE_DIR}/recipes DESTINATION ${clio_pages} FILES_MATCHING PATTERN README.md PATTERN "*.lua" PATTERN clio_client.py PATTERN clio_client.cjs)

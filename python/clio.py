@@ -494,8 +494,7 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
     source = _source(history, format, None if object is None else os.fsdecode(object))
     source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order, allow_untested=allow_untested)
     library = _library()
-    functions = ["clio_declare_version_order"] * version_order + ["clio_allow_untested"] * allow_untested
-    if library is not None and not columns and all(hasattr(library, function) for function in functions):
+    if library is not None and not columns:
         judged = _interruptible(partial(_judged_by_library, library, source, ",".join(names), timeout, memory))
     else:
         judged = _judged_by_program(source, ",".join(names), columns, timeout, memory)

@@ -13,7 +13,8 @@
 #   --npm           npm, which downloads the packages of tests/applications
 set -euo pipefail
 
-packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev python3)
+packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev
+  libutfcpp-dev libutf8proc-dev liburiparser-dev libarchive-dev liblzma-dev libbz2-dev python3)
 [[ $* == *--only-program* ]] || packages+=(libgtest-dev libbenchmark-dev python3-venv python3-pip pkgconf strace dpkg-dev file universal-ctags jq)
 clients=(libhiredis-dev libpq-dev libzookeeper-mt-dev libssl-dev)
 browser=()
@@ -44,7 +45,7 @@ if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
   cat >&2 <<END
 clio: this system has no apt, so this script installs nothing. Clio needs a C++20 compiler, CMake, Ninja and some libraries.
 With Homebrew (untested):
-  brew install cmake ninja boost cadical cli11 nlohmann-json simdjson sqlite zstd xxhash lua@5.4 googletest
+  brew install cmake ninja boost cadical cli11 nlohmann-json simdjson sqlite zstd xxhash lua@5.4 utf8cpp utf8proc uriparser libarchive xz googletest
 On other systems, install the equivalents of these Debian packages:
   ${packages[*]}
 See "What needs Linux" in docs/install.md.

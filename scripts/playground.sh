@@ -11,21 +11,22 @@ sources=$PWD/build-playground/sources
 # No browser has the libraries that Clio links, so their sources are compiled along. apt gets them from where it gets the packages, with lists of its own, so this system's stay as they are.
 # Mirrors often lack the sources of security updates; a release has those updates, too, from its next point release on.
 fetch_sources() {
-  local apt=$PWD/build-playground/apt packages=(libcadical-dev libsimdjson-dev liblua5.4-dev zlib1g-dev libzstd-dev) name folder
+  local apt=$PWD/build-playground/apt packages=(libcadical-dev libsimdjson-dev liblua5.4-dev zlib1g-dev libzstd-dev libutf8proc-dev) name folder
   rm -rf "$apt"
   mkdir -p "$apt/lists/partial" "$apt/cache/archives/partial" "$apt/sources"
   apt-cache madison "${packages[@]}" | awk -F' *[|] *' '{ split($3, at, " "); part = at[2]; sub(".*/", "", part); sub("/[^/]*$", "", at[2]); if (at[2] !~ /security/) print "deb-src", at[1], at[2], part }' | sort -u >"$apt/sources.list"
   [[ -s $apt/sources.list ]] || missing "apt does not know where ${packages[*]} come from; run apt-get update first"
   local own=(-qq -o "Dir::Etc::SourceList=$apt/sources.list" -o Dir::Etc::SourceParts=/dev/null -o "Dir::State::Lists=$apt/lists" -o "Dir::Cache=$apt/cache" -o APT::Sandbox::User=)
   apt-get "${own[@]}" update || missing "apt could not download the lists of source packages"
-  for name in cadical simdjson lua5.4 zlib libzstd; do
+  for name in cadical simdjson lua5.4 zlib libzstd utf8proc; do
     (cd "$apt/sources" && apt-get "${own[@]}" source --only-source "$name") || missing "apt has no source package for $name"
     folder=$(find "$apt/sources" -maxdepth 1 -type d -name "$name-*")
     mv "$folder" "$apt/sources/$name"
   done
+  rm -rf "$sources"
   mv "$apt/sources" "$sources"
 }
-[[ -d $sources ]] || fetch_sources
+[[ -d $sources/utf8proc ]] || fetch_sources
 
 export NODE_PATH=${NODE_PATH:-/usr/share/nodejs}  # emscripten's own scripts look there for their packages, but not if node came from elsewhere
 options=()

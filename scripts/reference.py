@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Writes the manual's reference tables: the options and faults from the program, and the configuration fields from their schemas.
-It also writes the index of pages from mkdocs.yml, and the schemas' lists of models from the program.
+It also writes the index of pages from mkdocs.yml, and takes the schemas' lists of models, fields and settings from the program.
 
 Each table goes between the lines <!-- NAME --> and <!-- end --> of its page. With --check, the script writes nothing, and fails if a page is out of date.
 """
@@ -120,8 +120,6 @@ def main() -> None:
     parser.add_argument("--clio", default=DOCS.parent / "build" / "bin" / "clio")
     parser.add_argument("--check", action="store_true")
     options = parser.parse_args()
-    gate, servers = schema("gate"), schema("server-file")
-    role = servers["properties"]["roles"]["additionalProperties"]
 
     def printed(*arguments: str) -> str:
         return subprocess.run([options.clio, *arguments], stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
@@ -132,6 +130,12 @@ def main() -> None:
         elif page.read_text("utf-8") != text:
             sys.exit(f"{page} is out of date; run scripts/reference.py")
 
+    gate, servers = schema("gate"), schema("server-file")
+    for name, properties in json.loads(printed("man", "--gate-schema")).items():
+        written = gate["$defs"][name]["properties"] if name in KINDS_OF_SUBJECT else {}
+        gate["$defs"][name]["properties"] = {**written, **properties}
+    update(DOCS / "schema" / "gate.schema.json", json.dumps(gate, indent=2, ensure_ascii=False) + "\n")
+    role = servers["properties"]["roles"]["additionalProperties"]
     tables = {
         DOCS / "runs.md": {"faults": printed("man", "--faults")},
         DOCS / "formats" / "gate.md": {"gate": table_of_members(gate), "subject": table_of_subjects(gate["$defs"]),

@@ -18,7 +18,7 @@ from mkdocs.structure.files import File
 
 ROOT = Path(__file__).resolve().parents[1]
 PLAYGROUND = Path(os.environ.get("CLIO_PLAYGROUND", ROOT / "build" / "clio.html"))
-FOLDERS_OF_PAGES = ("adapters", "checker", "docs", "histories", "recipes", "src")
+FOLDERS_OF_PAGES = ("adapters", "base", "checker", "docs", "histories", "recipes", "src")
 LINK = re.compile(r"\]\(([^)#:\s]+)")
 INTO_PLAYGROUND = re.compile(r'playground\.md "(#/[^"]+)"\)')
 

@@ -19,7 +19,7 @@
 #include "adapters/names/names.hpp"
 #include "adapters/objects/call_rows.hpp"
 #include "adapters/table/advice.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio::events {
 namespace {

@@ -11,7 +11,7 @@
 
 #include "adapters/format.hpp"
 #include "adapters/names/hints.hpp"
-#include "adapters/text/plain_text.hpp"
+#include "base/text/plain_text.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/history/user_object.hpp"
 
@@ -56,9 +56,6 @@ constexpr std::array<Words<Field>, 16> kFieldWords{{
 
 constexpr std::string_view kPlaces =
     " host hostname machine machinename pod podname container containerid containername instance instanceid ip region datacenter zone ";
-constexpr std::string_view kCountedAtEachPlace =
-    " thread threadid threadname threadno tid pid procid processid proc worker workerid workername workerno goroutine goroutineid "
-    "connection connectionid conn connid ";
 constexpr std::string_view kLevels = " level loglevel lvl severity levelname levelno ";
 constexpr std::string_view kSeriousLevels =
     " error err erro eror fatal fata ftl critical crit severe panic alert emergency emerg dpanic pani e f ";
@@ -238,10 +235,7 @@ std::string plain_word(std::string_view word) {
   return plain;
 }
 
-std::string_view likely_operation(std::string_view word) { return hinted_operation(word) == "read" ? "read" : "write"; }
-
 bool names_a_place(std::string_view column) { return is_among(kPlaces, plain_word(column)); }
-bool counts_at_each_place(std::string_view column) { return is_among(kCountedAtEachPlace, plain_word(column)); }
 bool names_a_level(std::string_view column) { return is_among(kLevels, plain_word(column)); }
 bool is_serious(std::string_view level) { return level_of(level) == Level::serious; }
 

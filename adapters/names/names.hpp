@@ -61,13 +61,8 @@ enum class Level : std::uint8_t { harmless, warning, serious };
 /// Replaces full-width characters, as typed on East Asian keyboards, with ASCII. Returns nullopt if `text` has none.
 [[nodiscard]] std::optional<std::string> half_width(std::string_view text);
 
-/// Guesses whether an unknown operation name means "read" or "write". Kept only for programs written against earlier releases.
-[[nodiscard]] std::string_view likely_operation(std::string_view word);
-
 /// True if a column with this name identifies the location of a client or a server, such as host, pod or region.
 [[nodiscard]] bool names_a_place(std::string_view column);
-/// True if a column with this name, such as "thread" or "connection", contains ids that are unique only within one host, pod or region.
-[[nodiscard]] bool counts_at_each_place(std::string_view column);
 /// names_a_level() is true if a column with this name contains log levels. is_serious() is true if a level indicates an error.
 [[nodiscard]] bool names_a_level(std::string_view column);
 [[nodiscard]] bool is_serious(std::string_view level);

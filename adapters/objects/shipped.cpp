@@ -6,7 +6,7 @@
 #include <mutex>
 #include <utility>
 
-#include "adapters/input/input_text.hpp"
+#include "base/files/input_text.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/nearest.hpp"
 

@@ -10,11 +10,11 @@ if(NOT OpenSSL_FOUND)
   return()
 endif()
 
-add_library(clio_systems STATIC access.cpp stream.cpp system.cpp timed_socket.cpp)
+add_library(clio_systems STATIC access.cpp stream.cpp system.cpp ${PROJECT_SOURCE_DIR}/base/sockets/timed_socket.cpp)
 target_sources(clio_systems PRIVATE $<TARGET_OBJECTS:clio_platform>)
 set_target_properties(clio_systems PROPERTIES EXCLUDE_FROM_ALL TRUE)
 target_include_directories(clio_systems PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(clio_systems PUBLIC CLI11::CLI11 nlohmann_json::nlohmann_json PRIVATE OpenSSL::SSL clio_build_options)
+target_link_libraries(clio_systems PUBLIC CLI11::CLI11 nlohmann_json::nlohmann_json PRIVATE clio_uriparser OpenSSL::SSL clio_build_options)
 target_compile_options(clio_systems PUBLIC ${clio_cold_code})
 
 # clio_system(NAME HEADER LIBRARY...): the program clio-NAME, from NAME.cpp and NAME_*.cpp

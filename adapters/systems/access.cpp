@@ -17,6 +17,8 @@
 #include <memory>
 #include <stdexcept>
 
+#include "base/text/percent.hpp"
+
 namespace clio::systems {
 namespace {
 
@@ -50,17 +52,10 @@ std::string_view scheme_of(std::string_view text) {
 }
 
 /// A text in which some % begins no escape was not encoded, and stays as it is.
-std::string percent_decoded(std::string_view text) {
-  std::string bytes;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    auto byte = static_cast<unsigned char>(text[i]);
-    if (byte == '%') {
-      if (i + 2 >= text.size() || std::from_chars(&text[i + 1], &text[i + 2] + 1, byte, 16).ptr != &text[i + 2] + 1)
-        return std::string(text);
-      i += 2;
-    }
-    bytes += static_cast<char>(byte);
-  }
+std::string decoded_part(std::string_view text) {
+  std::string bytes = percent_decoded(std::string(text));
+  const auto percent_signs = static_cast<std::size_t>(std::count(text.begin(), text.end(), '%'));
+  if (bytes.size() + (2 * percent_signs) != text.size()) return std::string(text);
   if (bytes.find('\0') != kNowhere) refuse_at("a URL must not contain %00");
   return bytes;
 }
@@ -119,7 +114,7 @@ void read_query(std::string_view query, const UrlForm& form, Access& access) {
   for (const std::string_view parameter : split(query, '&')) {
     const std::size_t sign = parameter.find('=');
     if (sign == kNowhere || sign == 0) refuse_at("expected NAME=VALUE after the ? and after each &; in a value, write & as %26");
-    const std::string name = percent_decoded(parameter.substr(0, sign)), value = percent_decoded(parameter.substr(sign + 1));
+    const std::string name = decoded_part(parameter.substr(0, sign)), value = decoded_part(parameter.substr(sign + 1));
     if (name == "password") {
       agree_on_password(access, value);
     } else if (name == "user") {
@@ -152,9 +147,9 @@ void read_url(std::string_view url, const UrlForm& form, bool quotable, Deployme
     url.remove_prefix(scheme.size() + 3);
     if (const std::size_t end = end_of_login(url); end != kNowhere) {
       const std::size_t colon = std::min(url.find(':'), end);
-      const std::string word = percent_decoded(url.substr(0, colon));
+      const std::string word = decoded_part(url.substr(0, colon));
       colon == end&& form.lone_word_is_password ? agree_on_password(access, word) : agree(access.user, word, "user");
-      if (colon < end) agree_on_password(access, percent_decoded(url.substr(colon + 1, end - colon - 1)));
+      if (colon < end) agree_on_password(access, decoded_part(url.substr(colon + 1, end - colon - 1)));
       url.remove_prefix(end + 1);
     }
   } else if (url.find('@') != kNowhere) {
@@ -176,7 +171,7 @@ void read_url(std::string_view url, const UrlForm& form, bool quotable, Deployme
     if (text.find(',') != kNowhere)
       refuse_at("the " + form.path_means + " must come after the last server; if the " + form.path_means +
                 " contains a comma, write it as %2C");
-    agree(access.path, percent_decoded(text), form.path_means);
+    agree(access.path, decoded_part(text), form.path_means);
   }
   if (query + 1 < url.size()) read_query(url.substr(query + 1), form, access);
 }

@@ -5,7 +5,7 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 
-#include "adapters/json/shallow_json.hpp"
+#include "base/json/shallow_json.hpp"
 
 namespace clio::systems::etcd {
 namespace {

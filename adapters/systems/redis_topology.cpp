@@ -100,7 +100,7 @@ class SentinelGroup final : public Group {
   [[nodiscard]] std::string only_group(Connection& sentinel) const {
     const std::vector<std::string> groups = groups_of(sentinel);
     if (groups.size() == 1) return groups.front();
-    if (named_by_option_ && std::ranges::find(groups, "store") != groups.end()) return "store";  // the only name that version 0.1 knew
+    if (named_by_option_ && std::ranges::find(groups, "store") != groups.end()) return "store";  // the default name of the group
     throw Denied{sentinel.address() + ": Sentinel watches " + listed(groups) +
                  (groups.empty() ? "" : ". Choose one: --system 'redis --group " + groups.front() + "'")};
   }

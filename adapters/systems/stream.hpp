@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "adapters/systems/access.hpp"
-#include "adapters/systems/timed_socket.hpp"
+#include "base/sockets/timed_socket.hpp"
 
 namespace clio::systems {
 

@@ -14,8 +14,8 @@
 #include <stdexcept>
 #include <thread>
 
-#include "adapters/json/shallow_json.hpp"
 #include "adapters/systems/stream.hpp"
+#include "base/json/shallow_json.hpp"
 #include "checker/platform/platform.hpp"
 
 namespace clio::systems {

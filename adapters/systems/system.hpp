@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "adapters/systems/access.hpp"
-#include "adapters/systems/timed_socket.hpp"
+#include "base/sockets/timed_socket.hpp"
 
 namespace clio::systems {
 

@@ -4,14 +4,14 @@
 
 #include <algorithm>
 
+#include "adapters/load/rereading.hpp"
 #include "adapters/names/hints.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
-#include "adapters/rereading.hpp"
 #include "adapters/table/columns.hpp"
 #include "adapters/table/table.hpp"
-#include "adapters/text/plain_text.hpp"
-#include "adapters/text/shell_word.hpp"
+#include "base/text/plain_text.hpp"
+#include "base/text/shell_word.hpp"
 #include "checker/history/scan.hpp"
 
 namespace clio::table {

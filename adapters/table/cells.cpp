@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "adapters/json/strict_json.hpp"
 #include "adapters/names/names.hpp"
-#include "adapters/text/digits.hpp"
+#include "base/json/strict_json.hpp"
+#include "base/text/digits.hpp"
 
 namespace clio::table {
 namespace {

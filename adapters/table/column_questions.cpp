@@ -7,7 +7,7 @@
 #include "adapters/table/advice.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/columns.hpp"
-#include "adapters/text/digits.hpp"
+#include "base/text/digits.hpp"
 
 namespace clio::table {
 namespace {

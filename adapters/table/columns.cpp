@@ -14,8 +14,8 @@
 #include "adapters/table/cells.hpp"
 #include "adapters/table/statements.hpp"
 #include "adapters/table/times.hpp"
-#include "adapters/text/digits.hpp"
-#include "adapters/version_text.hpp"
+#include "adapters/versions/version_text.hpp"
+#include "base/text/digits.hpp"
 
 namespace clio::table {
 namespace {

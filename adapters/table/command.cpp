@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <map>
 
+#include "adapters/load/user_command.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
-#include "adapters/text/plain_text.hpp"
-#include "adapters/text/shell_word.hpp"
-#include "adapters/text/utf8.hpp"
-#include "adapters/user_command.hpp"
+#include "base/text/plain_text.hpp"
+#include "base/text/shell_word.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio::table {

@@ -1,6 +1,6 @@
 // By default, an unknown status or error makes the outcome unknown, and any other word means nothing. If a *possible* meaning changes the
-// verdict, Clio warns. Only an *indicated* meaning makes it reject the file, so a new rule of that kind can break released behaviour.
-// Tested by tests/adapters/doubts_test.cpp and tests/compatibility.
+// verdict, Clio warns. Only an *indicated* meaning makes it reject the file, so a new rule of that kind can reject files that were
+// accepted. Tested by tests/adapters/doubts_test.cpp and tests/compatibility.
 #include "adapters/table/doubt_rules.hpp"
 
 #include <algorithm>

@@ -22,7 +22,7 @@ void TableReader::find_marks() {
   const auto leave_out = [&](const std::string& why) {
     const std::string column = "the column " + shown(columns_[std::exchange(marks_, Columns::kNone)].name);
     if (mapped) return errors_.push_back({0, column + " cannot mark final reads: " + why});
-    builder_.header().notes.push_back(column + " was ignored: " + why);
+    add_reader_note(builder_.header(), column + " was ignored: " + why);
   };
   for (std::size_t c = 0; c < columns_.count(); ++c) {
     const Column& column = columns_[c];

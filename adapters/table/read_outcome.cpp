@@ -10,7 +10,7 @@
 #include "adapters/table/advice.hpp"
 #include "adapters/table/doubt_rules.hpp"
 #include "adapters/table/table_reader.hpp"
-#include "adapters/text/digits.hpp"
+#include "base/text/digits.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/listed.hpp"
 

@@ -6,8 +6,8 @@
 #include "adapters/names/hints.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table_reader.hpp"
-#include "adapters/text/digits.hpp"
-#include "adapters/version_text.hpp"
+#include "adapters/versions/version_text.hpp"
+#include "base/text/digits.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio::table {
@@ -591,9 +591,10 @@ std::string TableReader::finish_event(std::size_t position, const Operation& eve
   }
   if (std::string wrong = read_answer(row); !wrong.empty()) return wrong;
   if (Value node; given(Field::node) && read_name(cell(Field::node), node).empty()) row.node = builder_.node(node);
-  const std::optional<std::int64_t> in_request = std::exchange(row.version, std::nullopt);
+  const Operation request = row;
+  row.copy_version_of({});
   if (std::string wrong = read_version(row); !wrong.empty()) return wrong;
-  take_request_version(in_request, row, builder_.header());
+  take_request_version(request, row, builder_.header());
   return {};
 }
 

@@ -13,14 +13,14 @@
 #include <map>
 
 #include "adapters/formats/native/native_header.hpp"
-#include "adapters/input/unrecognised.hpp"
-#include "adapters/moved_times.hpp"
-#include "adapters/rereading.hpp"
+#include "adapters/load/moved_times.hpp"
+#include "adapters/load/rereading.hpp"
+#include "adapters/load/unrecognised.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/table_reader.hpp"
-#include "adapters/text/utf8.hpp"
-#include "adapters/version_text.hpp"
+#include "adapters/versions/version_text.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio::table {
@@ -44,8 +44,8 @@ HistoryOrErrors TableReader::read() {
     std::string wrong = columns_.settle();
     if (const Mapping events = wrong.empty() ? events_in_operations() : Mapping(); !events.empty()) {
       const ReadOptions paired = with_mapping(options_, events);
-      builder_.header().notes.push_back("the column " + shown(columns_[Field::op].name) +
-                                        " distinguishes requests from responses, so the rows were paired");
+      add_reader_note(builder_.header(),
+                      "the column " + shown(columns_[Field::op].name) + " distinguishes requests from responses, so the rows were paired");
       source_.restart();
       return TableReader(source_, paired, builder_.header(), object_known_).read();
     }
@@ -530,8 +530,8 @@ void TableReader::write_notes() {
               what + " because of errors such as " + shown(an_error_)});
   }
   if (rows_left_out_ != 0) {
-    header.notes.push_back(std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +
-                           " skipped for not containing an operation (first: line " + std::to_string(first_left_out_) + ")");
+    add_reader_note(header, std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +
+                                " skipped for not containing an operation (first: line " + std::to_string(first_left_out_) + ")");
   }
   std::vector<std::string> skipped;
   for (const auto& [word, count] : ignored_)

@@ -4,7 +4,7 @@
 #include "adapters/names/hints.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table_reader.hpp"
-#include "adapters/version_text.hpp"
+#include "adapters/versions/version_text.hpp"
 
 namespace clio::table {
 namespace {
@@ -51,7 +51,7 @@ std::string TableReader::read_version(Operation& row) {
     }
     filled = column;
   }
-  if (filled != Columns::kNone) row.version = clio::read_version(cells_[filled].text, builder_.header());
+  if (filled != Columns::kNone) clio::read_version(cells_[filled].text, row, builder_);
   return {};
 }
 

@@ -1,4 +1,4 @@
-// Words that Clio does not know: the mapping's rules explain some, and the rest become doubts, which adapters/weighing.cpp settles.
+// Words that Clio does not know: the mapping's rules explain some, and the rest become doubts, which adapters/load/weighing.cpp settles.
 // Tested by tests/adapters/doubts_test.cpp and table_rules_test.cpp.
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 #include "adapters/formats/native/line.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/table/cells.hpp"
-#include "adapters/text/plain_text.hpp"
+#include "base/text/plain_text.hpp"
 
 namespace clio::table {
 namespace {

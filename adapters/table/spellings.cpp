@@ -7,10 +7,10 @@
 
 #include <variant>
 
-#include "adapters/json/strict_json.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/cells.hpp"
-#include "adapters/text/digits.hpp"
+#include "base/json/strict_json.hpp"
+#include "base/text/digits.hpp"
 
 namespace clio::table {
 namespace {

@@ -128,8 +128,7 @@ std::string Statements::end(Boundary boundary, const Operation& statement, std::
   }
   names_.erase({statement.process, transaction->name});  // a retry may have the same one
   for (Operation& row : transaction->rows) {             // a commit's version is that of its writes
-    if (statement.version && !row.version && row.kind != Kind::read && row.kind != Kind::scan && row.success)
-      row.version = statement.version;
+    if (!row.has_version() && row.kind != Kind::read && row.kind != Kind::scan && row.success) row.copy_version_of(statement);
   }
   has_commits_ = has_commits_ || commits;
   transaction->tried_to_commit = commits;

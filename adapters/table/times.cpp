@@ -14,8 +14,8 @@
 #include <limits>
 
 #include "adapters/names/names.hpp"
-#include "adapters/text/blanks.hpp"
-#include "adapters/text/digits.hpp"
+#include "base/text/blanks.hpp"
+#include "base/text/digits.hpp"
 
 namespace clio::table {
 namespace {

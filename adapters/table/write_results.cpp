@@ -5,8 +5,9 @@
 #include <cstdlib>
 #include <set>
 
+#include "adapters/load/lines.hpp"
 #include "adapters/names/hints.hpp"
-#include "adapters/text/digits.hpp"
+#include "base/text/digits.hpp"
 
 namespace clio::table {
 namespace {

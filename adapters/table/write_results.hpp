@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "adapters/load/lines.hpp"
+
 namespace clio::table {
 
 /// Detects values in the result column that may indicate whether a write or a commit succeeded. Clio normally ignores a result that it does

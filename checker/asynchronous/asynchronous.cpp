@@ -7,6 +7,7 @@
 #include <new>
 #include <optional>
 
+#include "checker/applicability.hpp"
 #include "checker/asynchronous/changed_histories.hpp"
 #include "checker/asynchronous/counterexamples.hpp"
 #include "checker/asynchronous/questions.hpp"
@@ -14,7 +15,7 @@
 #include "checker/engines/late_sources.hpp"
 #include "checker/engines/linearizable/own_order.hpp"
 #include "checker/engines/stage.hpp"
-#include "checker/explain/describe.hpp"
+#include "checker/explain/explain.hpp"
 #include "checker/explain/version_order_story.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
@@ -22,6 +23,7 @@
 #include "checker/platform/platform.hpp"
 #include "checker/schedule.hpp"
 #include "checker/versions/version_engine.hpp"
+#include "checker/wording/describe.hpp"
 
 namespace clio::asynchronous {
 namespace {

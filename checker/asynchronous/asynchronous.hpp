@@ -2,8 +2,9 @@
 
 #include <string>
 
-#include "checker/check.hpp"
+#include "checker/check_options.hpp"
 #include "checker/engines/engine.hpp"
+#include "checker/relations/base_relations.hpp"
 
 // Checks the models `regular`, `bounded-staleness` and `eventual`. Each of them is defined as linearizability of a transformed history.
 namespace clio::asynchronous {

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "checker/explain/small.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/versions/declared.hpp"
 
 namespace clio::asynchronous {

@@ -12,8 +12,8 @@
 #include <memory>
 #include <utility>
 
-#include "checker/explain/small.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/support/limit_reached.hpp"
 
 namespace clio::asynchronous {

@@ -7,7 +7,7 @@
 
 #include "checker/asynchronous/stories.hpp"
 #include "checker/engines/elements.hpp"
-#include "checker/explain/small.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/validate/read_proofs.hpp"
 

@@ -10,15 +10,15 @@
 
 #include "checker/asynchronous/subset_sum.hpp"
 #include "checker/engines/elements.hpp"
-#include "checker/explain/describe.hpp"
 #include "checker/explain/object_story.hpp"
 #include "checker/explain/objects/key_teller.hpp"
-#include "checker/explain/rounded_time.hpp"
-#include "checker/explain/version_words.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/measures/missed_writes.hpp"
+#include "checker/wording/describe.hpp"
+#include "checker/wording/rounded_time.hpp"
+#include "checker/wording/version_words.hpp"
 
 namespace clio::asynchronous {
 namespace {

@@ -15,7 +15,7 @@
 #include "checker/asynchronous/subset_sum.hpp"
 #include "checker/engines/elements.hpp"
 #include "checker/engines/linearizable/time_order.hpp"
-#include "checker/explain/small.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/support/limit_reached.hpp"
 
 namespace clio::asynchronous {

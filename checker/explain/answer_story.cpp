@@ -11,14 +11,14 @@
 #include <set>
 #include <utility>
 
+#include "checker/diagnose/difference.hpp"
+#include "checker/diagnose/right_answers.hpp"
 #include "checker/engines/linearizable/own_order.hpp"
-#include "checker/explain/describe.hpp"
-#include "checker/explain/difference.hpp"
-#include "checker/explain/right_answers.hpp"
-#include "checker/explain/small.hpp"
-#include "checker/explain/words.hpp"
 #include "checker/history/predicate_object.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/support/listed.hpp"
+#include "checker/wording/describe.hpp"
+#include "checker/wording/words.hpp"
 
 namespace clio {
 namespace {

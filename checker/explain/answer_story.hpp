@@ -1,7 +1,7 @@
 #pragma once
 
-#include "checker/explain/first_wrong.hpp"
 #include "checker/explain/story.hpp"
+#include "checker/minimise/first_wrong.hpp"
 
 namespace clio {
 

@@ -14,10 +14,10 @@
 #include <algorithm>
 #include <vector>
 
-#include "checker/explain/describe.hpp"
-#include "checker/explain/small.hpp"
 #include "checker/explain/story.hpp"
-#include "checker/explain/words.hpp"
+#include "checker/objects/small.hpp"
+#include "checker/wording/describe.hpp"
+#include "checker/wording/words.hpp"
 
 namespace clio {
 namespace {

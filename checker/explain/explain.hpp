@@ -1,18 +1,14 @@
 #pragma once
 
-#include <functional>
 #include <span>
 
-#include "checker/engines/engine.hpp"
 #include "checker/history/history.hpp"
 #include "checker/limits.hpp"
+#include "checker/minimise/decide.hpp"
 #include "checker/validate/validate.hpp"
 #include "checker/verdict.hpp"
 
 namespace clio {
-
-/// Decides one model; handed in so that explaining depends on no engine.
-using Decide = std::function<Finding(const History&, const Model&, Budget&)>;
 
 /// Ends the program with an internal error if the validator has refuted a counterexample: an engine is wrong, so there is no verdict.
 Confirmation unless_refuted(Confirmation confirmation, const Model& model);

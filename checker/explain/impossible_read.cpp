@@ -12,11 +12,11 @@
 #include <utility>
 #include <vector>
 
-#include "checker/explain/phrases.hpp"
-#include "checker/explain/small.hpp"
-#include "checker/explain/version_words.hpp"
 #include "checker/history/grouped.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/scans/read_of_scan.hpp"
+#include "checker/wording/phrases.hpp"
+#include "checker/wording/version_words.hpp"
 
 namespace clio {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <optional>
 
-#include "checker/explain/core.hpp"
+#include "checker/diagnose/core.hpp"
 #include "checker/explain/story.hpp"
-#include "checker/explain/words.hpp"
+#include "checker/wording/words.hpp"
 
 namespace clio {
 

@@ -6,12 +6,12 @@
 
 #include <utility>
 
-#include "checker/explain/few_elements.hpp"
-#include "checker/explain/first_wrong.hpp"
 #include "checker/explain/object_story.hpp"
-#include "checker/explain/shrink.hpp"
 #include "checker/explain/version_story.hpp"
 #include "checker/history/parts.hpp"
+#include "checker/minimise/few_elements.hpp"
+#include "checker/minimise/first_wrong.hpp"
+#include "checker/minimise/shrink.hpp"
 #include "checker/support/limit_reached.hpp"
 
 namespace clio {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "checker/explain/story.hpp"
-#include "checker/explain/words.hpp"
+#include "checker/wording/words.hpp"
 #include "checker/history/history.hpp"
 #include "checker/limits.hpp"
 #include "checker/models/catalogue.hpp"

@@ -11,13 +11,13 @@
 #include <utility>
 #include <vector>
 
-#include "checker/explain/phrases.hpp"
-#include "checker/explain/version_words.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/support/limit_reached.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/validate/definition.hpp"
+#include "checker/wording/phrases.hpp"
+#include "checker/wording/version_words.hpp"
 
 namespace clio {
 namespace {

@@ -11,10 +11,10 @@
 #include <set>
 #include <utility>
 
-#include "checker/explain/describe.hpp"
-#include "checker/explain/phrases.hpp"
-#include "checker/explain/small.hpp"
-#include "checker/explain/version_words.hpp"
+#include "checker/wording/describe.hpp"
+#include "checker/wording/phrases.hpp"
+#include "checker/objects/small.hpp"
+#include "checker/wording/version_words.hpp"
 #include "checker/scans/read_of_scan.hpp"
 #include "checker/support/listed.hpp"
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "checker/explain/contradiction.hpp"
-#include "checker/explain/words.hpp"
+#include "checker/diagnose/contradiction.hpp"
+#include "checker/wording/words.hpp"
 #include "checker/verdict.hpp"
 
 namespace clio {

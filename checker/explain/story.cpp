@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/explain/phrases.hpp"
-#include "checker/explain/small.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/support/sort_and_unique.hpp"
+#include "checker/wording/phrases.hpp"
 
 namespace clio {
 

@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "checker/engines/transactional/accesses.hpp"
-#include "checker/explain/small.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/parts.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/versions/declared.hpp"

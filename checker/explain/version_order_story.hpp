@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "checker/explain/headline.hpp"
-#include "checker/explain/shrink.hpp"
 #include "checker/explain/story.hpp"
+#include "checker/minimise/shrink.hpp"
 
 // The additional functions that are needed to explain violations in a history with Header::version_order.
 namespace clio {

@@ -8,24 +8,24 @@
 #include <set>
 #include <utility>
 
-#include "checker/explain/anomaly.hpp"
-#include "checker/explain/contradiction.hpp"
-#include "checker/explain/describe.hpp"
+#include "checker/diagnose/anomaly.hpp"
+#include "checker/diagnose/contradiction.hpp"
+#include "checker/diagnose/suspect.hpp"
 #include "checker/explain/headline.hpp"
 #include "checker/explain/impossible_read.hpp"
-#include "checker/explain/likeliest_sources.hpp"
-#include "checker/explain/phrases.hpp"
 #include "checker/explain/sentence.hpp"
-#include "checker/explain/small.hpp"
-#include "checker/explain/suspect.hpp"
 #include "checker/explain/version_order_story.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/grouped.hpp"
 #include "checker/judged_as.hpp"
+#include "checker/minimise/likeliest_sources.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/scans/read_of_scan.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/versions/declared.hpp"
+#include "checker/wording/describe.hpp"
+#include "checker/wording/phrases.hpp"
 
 namespace clio {
 namespace {

@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "checker/engines/counter_bounds.hpp"
-#include "checker/explain/phrases.hpp"
 #include "checker/explain/story.hpp"
-#include "checker/explain/words.hpp"
 #include "checker/support/assert.hpp"
+#include "checker/wording/phrases.hpp"
+#include "checker/wording/words.hpp"
 
 namespace clio {
 namespace {

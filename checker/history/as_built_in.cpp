@@ -64,7 +64,9 @@ bool one_longer(const Value& a, const Value& b, std::size_t least) {
          std::equal(fewer->begin(), fewer->end(), more->begin());
 }
 
-/// As told_as(). With `newest_first`, the object returns its lists in reverse.
+/// Translates operations on a user-defined object to those of a queue, stack or list. An operation with a value argument inserts that
+/// value; every other operation removes a value or reads all values. `empty` is the result that the object returns when it is empty.
+/// With `newest_first`, the object returns its lists in reverse.
 History translated(Object object, const History& history, std::span<const OpId> operations, const Value& empty, bool newest_first) {
   const Kind put = object == Object::queue ? Kind::enqueue : object == Object::stack ? Kind::push : Kind::append;
   const Kind take = object == Object::queue ? Kind::dequeue : object == Object::stack ? Kind::pop : Kind::read;
@@ -254,10 +256,6 @@ std::optional<History> as_built_in(const History& history) try {
   return Comparison(history).built_in();
 } catch (const UserObjectError&) {  // a value that is tried is not one that it can work with
   return std::nullopt;
-}
-
-History told_as(Object object, const History& history, std::span<const OpId> operations, const Value& empty) {
-  return translated(object, history, operations, empty, false);
 }
 
 }  // namespace clio

@@ -12,8 +12,4 @@ namespace clio {
 /// The object is recognised by running its operations on sample values (see UserObject::alike_from()).
 [[nodiscard]] std::optional<History> as_built_in(const History& history);
 
-/// Translates operations on a user-defined object to those of a queue, stack or list. An operation with a value argument inserts that
-/// value; every other operation removes a value or reads all values. `empty` is the result that the object returns when it is empty.
-[[nodiscard]] History told_as(Object object, const History& history, std::span<const OpId> operations, const Value& empty = {});
-
 }  // namespace clio

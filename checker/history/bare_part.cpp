@@ -7,8 +7,8 @@ namespace clio {
 Header bare_header(const History& history) {
   // The binding stops compiling if Header gets another member.
   const auto& [name, about, object, initial, initial_of, expect, clock_uncertainty, one_clock, cut_off, order_for_times, annotations, notes,
-               user, time_unit, staleness, coded_notes, typed, only_real_time, reads_in_time, keeps_update_order, version_order,
-               version_texts, lost_version] = history.header();
+               user, time_unit, staleness, grouped, typed, only_real_time, reads_in_time, keeps_update_order, version_order, version_texts,
+               lost_version] = history.header();
   return {name,
           about,
           object,
@@ -24,7 +24,7 @@ Header bare_header(const History& history) {
           user,
           time_unit,
           staleness,
-          coded_notes,
+          grouped,
           typed,
           only_real_time,
           reads_in_time,

@@ -5,7 +5,6 @@
 #include <limits>
 #include <tuple>
 
-#include "checker/history/grouped.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/history/scan_rows.hpp"
 #include "checker/history/user_initial.hpp"
@@ -186,12 +185,17 @@ History with_lagging_reads(const History& history, std::vector<Time> calls) {
   return view;
 }
 
+const Warning* find_note(const Header& header, std::string_view code) {
+  const auto found = std::find_if(header.notes.begin(), header.notes.end(), [&](const Warning& note) { return note.code == code; });
+  return found == header.notes.end() ? nullptr : &*found;
+}
+
 History rearranged(const History& history, HistoryColumns columns, std::span<const Value> processes, std::span<const std::pair<Value, ValueId>> keys) {
   History other;
   other.header_ = history.header_;
   other.timed_ = history.timed_;
   other.transactional_ = !columns.txn_begin.empty();
-  if (other.transactional_ && !history.transactional_) other.header_.coded_notes.push_back({.code = std::string(kGroupedOperations)});
+  if (other.transactional_ && !history.transactional_) other.header_.grouped = true;
   other.columns_ = std::move(columns);
   other.processes_ = history.processes_;
   other.processes_.insert(other.processes_.end(), processes.begin(), processes.end());
@@ -308,6 +312,7 @@ bool HistoryBuilder::push(const Operation& operation, bool starts_transaction) {
   if (operation.node != kNoNode || !h.columns_.node.empty()) h.columns_.node.push_back(operation.node);
   if (operation.version && h.columns_.version.empty()) h.columns_.version.resize(position, HistoryColumns::kNoVersion);
   if (operation.version || !h.columns_.version.empty()) h.columns_.version.push_back(operation.version.value_or(HistoryColumns::kNoVersion));
+  if (operation.raw_version != 0) set_raw_version(id_at<OpId>(position), operation.raw_version);
   if (h.timed_) {
     h.columns_.call.push_back(operation.call);
     h.columns_.response.push_back(operation.status == Status::unknown ? kNever : operation.response);
@@ -317,6 +322,16 @@ bool HistoryBuilder::push(const Operation& operation, bool starts_transaction) {
     h.columns_.txn_of.push_back(id_at<TxnId>(h.columns_.txn_begin.size() - 1));
   }
   return true;
+}
+
+void HistoryBuilder::set_raw_version(OpId op, std::uint32_t raw_version) {
+  raw_versions_.resize(std::max(raw_versions_.size(), index(op) + 1));
+  raw_versions_[index(op)] = raw_version;
+}
+
+const std::string* HistoryBuilder::raw_version_of(OpId op) const {
+  const bool has_one = index(op) < raw_versions_.size() && raw_versions_[index(op)] != 0;
+  return has_one ? &raw_texts_[raw_versions_[index(op)] - 1] : nullptr;
 }
 
 OpId HistoryBuilder::add(const Operation& operation) {
@@ -450,6 +465,7 @@ void HistoryBuilder::drop_unused_keys() {
 }
 
 void HistoryBuilder::append(const HistoryBuilder& part, std::size_t lines_before) {
+  CLIO_ASSERT(!part.has_raw_versions());
   if (wanted_) return append_wanted(part, lines_before);
   History& h = history_;
   const History& p = part.history_;

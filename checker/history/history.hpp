@@ -69,11 +69,15 @@ struct Operation {
   Time call = 0;             ///< meaningful in timed histories only
   Time response = kNever;    ///< kNever exactly for unknown operations of timed histories
   NodeId node = kNoNode;     ///< replica that answered
+  std::uint32_t raw_version = 0;  ///< only for readers: instead of `version`, a text that is not an integer, from HistoryBuilder::raw_version(); 0: none
   std::optional<std::int64_t> version = std::nullopt;  ///< what that replica had applied
   std::uint32_t line = 0;    ///< 1-based line of the file, 0: none
   bool final = false;        ///< of a read or dequeue: marked as made after the store had time to settle (final_reads.hpp)
   bool shares_version = false;  ///< of a read or failed cas in a transaction: `version` is the transaction's, and not its own
   bool has_ambiguous_version = false;  ///< of a read or cas: the version order ignores the version that it saw; Clio derives this (docs/semantics.md)
+
+  [[nodiscard]] bool has_version() const { return version || raw_version != 0; }
+  void copy_version_of(const Operation& other) { version = other.version, raw_version = other.raw_version; }
 
   friend bool operator==(const Operation&, const Operation&) = default;
 };
@@ -128,11 +132,11 @@ struct Header {
   std::string cut_off;                                     ///< what of the recording's end its reader left out as torn, in words; no format holds it
   std::string order_for_times;                             ///< why its reader took the order of events for times, in words; empty: it did not; no format holds it
   std::vector<Annotation> annotations;                     ///< in file order
-  std::vector<std::string> notes;                          ///< what of the file its reader left out or took for something else, a sentence each; no format holds them
+  std::vector<Warning> notes;                              ///< what of the file its reader left out or took for something else; no format holds them
   std::shared_ptr<const UserObject> user;                  ///< exactly where `object` is a user's
   TimeUnit time_unit = {};
   std::optional<Time> staleness = std::nullopt;            ///< the bound of bounded-staleness, in the unit of the operations' times; not negative
-  CodedNotes coded_notes = {};                             ///< add_note() fills this and `notes`; an entry counts only while its text is in `notes`
+  bool grouped = false;                                    ///< Clio made the transactions by grouping single operations (rearranged()); no format holds it
   Typed typed = {};
   bool only_real_time = false;                             ///< of a changed_view() with other calls: linearizable ignores processes; no format holds it
   bool reads_in_time = false;                              ///< no read has a source that was called after the read returned (checker/future_reads.hpp); no format holds it
@@ -147,9 +151,7 @@ struct Header {
 /// Returns a version as the file has it.
 [[nodiscard]] std::string version_text(const Header& header, std::int64_t version);
 
-/// All notes of the header, each with its code.
-[[nodiscard]] std::vector<Warning> notes_of(const Header& header);
-/// The first note with this code of its own, or null.
+/// The first note with this code, or null.
 [[nodiscard]] const Warning* find_note(const Header& header, std::string_view code);
 
 /// A history by columns: one entry an operation, empty where it says so.
@@ -351,6 +353,13 @@ class HistoryBuilder {
   [[nodiscard]] std::size_t size() const { return history_.columns_.kind.size(); }
   /// The operations that were added. Until build() it has no initial values, and its last transaction has no length.
   [[nodiscard]] const History& so_far() const { return history_; }
+  /// Stores the text of a version that is not an integer, and returns the value for Operation::raw_version.
+  [[nodiscard]] std::uint32_t raw_version(std::string_view text) { return raw_texts_.emplace_back(text), static_cast<std::uint32_t>(raw_texts_.size()); }
+  /// Gives such a text to an operation that was adopted without a version.
+  void set_raw_version(OpId op, std::uint32_t raw_version);
+  /// Returns the operation's text, or null if it has none. build() ignores these texts, so a reader converts them with settle_versions().
+  [[nodiscard]] const std::string* raw_version_of(OpId op) const;
+  [[nodiscard]] bool has_raw_versions() const { return !raw_versions_.empty(); }
   /// Replaces the column of versions. Precondition: it is empty, or has one entry for each operation.
   void set_versions(std::vector<std::int64_t> versions) { history_.columns_.version = std::move(versions); }
 
@@ -386,6 +395,8 @@ class HistoryBuilder {
   std::function<bool(const Value& name)> wanted_;                 // empty: all keys are
   std::vector<char> wanted_known_;                                // by key: 0, or whether it is wanted + 1
   std::optional<std::uint32_t> line_of_unwanted_scan_;            // a scan cannot be left out by its key
+  std::vector<std::string> raw_texts_;
+  std::vector<std::uint32_t> raw_versions_;                       // by operation, up to the last that has one
   std::size_t seen_ = 0;                                          // operations, with those left out
   bool may_overlap_ = false;                                      // operations of one process, as in a part of a changed_view()
 };

@@ -116,30 +116,53 @@ class KeyUpdates {
     return value_before(same, update) == history_.value(update) || unversioned_values_.contains(history_.value(update));
   }
 
-  /// True if the read has an update's version, but may have come before that update.
+  /// True if the read has an update's version, but may have come before that update. These are cases 1 and 2 of docs/semantics.md.
   [[nodiscard]] bool is_early(OpId read, bool has_version_of_next_update) const {
-    const auto newer = std::upper_bound(chain_.begin(), chain_.end(), Ranked{*history_.version(read)});
-    if (newer == chain_.begin()) return false;
-    const auto same = with_rank(chain_, (newer - 1)->rank);
-    const bool is_exact = same.front().rank == *history_.version(read);
-    // With a higher version, the read needs an unversioned update whose version a later update has only repeated.
-    if (!is_exact && (is_update(history_, read) || !unversioned_values_.contains(history_.value(same.front().op)))) return false;
-    const auto is_own = [&](const Ranked& one) { return one.op > read && history_.transaction(one.op) == history_.transaction(read); };
-    if (is_exact && std::any_of(same.begin(), same.end(), is_own)) return true;
-    const ValueId value = history_.value(same.front().op);
-    if (!may_have_seen(history_, read, value)) return false;
-    // This is a compare-and-set of a value to itself. Another update may have created its version.
-    if (is_update(history_, read)) return same.size() > 1 || unversioned_values_.contains(value);
-    if (value_before(chain_.begin() + (same.data() - chain_.data()), read) != value && !unversioned_values_.contains(value)) return false;
-    if (is_exact && has_version_of_next_update) return true;
-    const auto is_later = [&](const Ranked& update) {
-      if (history_.timed()) return history_.response(read) <= history_.call(update.op);
-      return history_.process(read) == history_.process(update.op) && read < update.op;
-    };
-    return std::all_of(same.begin(), same.end(), is_later);
+    const std::span<const Ranked> updates = newest_up_to(*history_.version(read));
+    if (updates.empty()) return false;
+    if (updates.front().rank != history_.version(read)) return may_have_seen_unversioned_twin(read, updates) && precedes_all(read, updates);
+    if (is_followed_by_own_update(read, updates)) return true;
+    if (is_update(history_, read)) return may_be_cas_without_change(read, updates);
+    return may_have_seen_value_earlier(read, updates) && (has_version_of_next_update || precedes_all(read, updates));
   }
 
  private:
+  /// Returns the updates with the highest version that is not above this one.
+  [[nodiscard]] std::span<const Ranked> newest_up_to(std::int64_t version) const {
+    const auto newer = std::upper_bound(chain_.begin(), chain_.end(), Ranked{version});
+    return newer == chain_.begin() ? std::span<const Ranked>() : with_rank(chain_, (newer - 1)->rank);
+  }
+
+  /// An unversioned update with the same value may have created the version that the updates have only repeated.
+  [[nodiscard]] bool may_have_seen_unversioned_twin(OpId read, std::span<const Ranked> updates) const {
+    const ValueId value = history_.value(updates.front().op);
+    return !is_update(history_, read) && unversioned_values_.contains(value) && may_have_seen(history_, read, value);
+  }
+
+  [[nodiscard]] bool is_followed_by_own_update(OpId read, std::span<const Ranked> updates) const {
+    const auto is_own = [&](const Ranked& one) { return one.op > read && history_.transaction(one.op) == history_.transaction(read); };
+    return std::any_of(updates.begin(), updates.end(), is_own);
+  }
+
+  /// True for a compare-and-set of a value to itself, if another update may have created its version.
+  [[nodiscard]] bool may_be_cas_without_change(OpId cas, std::span<const Ranked> updates) const {
+    const ValueId value = history_.value(updates.front().op);
+    return may_have_seen(history_, cas, value) && (updates.size() > 1 || unversioned_values_.contains(value));
+  }
+
+  /// True if the read fits the value of the updates, and the key may have had that value before them.
+  [[nodiscard]] bool may_have_seen_value_earlier(OpId read, std::span<const Ranked> updates) const {
+    const OpId first = updates.front().op;
+    return may_have_seen(history_, read, history_.value(first)) && may_repeat_value(first);
+  }
+
+  [[nodiscard]] bool precedes_all(OpId read, std::span<const Ranked> updates) const {
+    return std::all_of(updates.begin(), updates.end(), [&](const Ranked& update) {
+      if (history_.timed()) return history_.response(read) <= history_.call(update.op);
+      return history_.process(read) == history_.process(update.op) && read < update.op;
+    });
+  }
+
   [[nodiscard]] ValueId value_before(std::vector<Ranked>::const_iterator position, OpId on_key) const {
     return position == chain_.begin() ? history_.initial(history_.key(on_key)) : history_.value((position - 1)->op);
   }
@@ -204,36 +227,17 @@ class LateReads {
     describe_tails();
   }
 
-  /// Precondition: the reads are passed in the order of their calls.
-  [[nodiscard]] bool contains(OpId read) {
-    const Time call = history_.call(read);
+  /// Takes in the operations that have returned by this time. Precondition: the time never decreases.
+  void advance_to(Time now) {
     const auto uncertainty = static_cast<std::uint64_t>(history_.header().clock_uncertainty);
-    const auto next = [&](const Returned& returned) { return by_response_[returned.count].op; };
-    while (possibly_.count < by_response_.size() && history_.response(next(possibly_)) <= call)
-      possibly_.add(history_, next(possibly_), shared_);
-    const auto surely_precedes = [&](OpId op) {
-      return history_.response(op) < call && elapsed(history_.response(op), call) > uncertainty;
-    };
-    while (surely_.count < by_response_.size() && surely_precedes(next(surely_))) surely_.add(history_, next(surely_), shared_);
+    take_in(possibly_, [&](Time response) { return response <= now; });
+    take_in(surely_, [&](Time response) { return response < now && elapsed(response, now) > uncertainty; });
+  }
 
-    const std::int64_t seen = *of_read(history_, read);
-    const Ranked& shared = possibly_.highest_shared;
-    const bool is_behind_shared = shared.rank > seen && may_have_seen(history_, read, history_.value(shared.op));
-    if (!is_behind_shared && possibly_.unversioned[0] == kNoOp) return false;
-    const Tail& reached = tail_at(std::lower_bound(by_version_.begin(), by_version_.end(), Ranked{seen}));
-    const auto repeats_value = [&](OpId update) {
-      if (update == kNoOp || !may_have_seen(history_, read, history_.value(update))) return false;
-      if (history_.transactional() && history_.response(update) >= reached.first_response) return true;  // it may follow a read
-      return history_.call(update) >= reached.first_response || history_.response(update) >= reached.first_call_of_update;
-    };
-    const auto changes_value = [&](OpId update) {
-      return update != kNoOp && history_.call(update) > reached.first_response && !may_have_seen(history_, read, history_.value(update));
-    };
-    if (!is_behind_shared && std::none_of(possibly_.unversioned.begin(), possibly_.unversioned.end(), repeats_value)) return false;
-    for (const OpId other : {reached.first_with_value, reached.first_with_other_value}) {
-      if (other != kNoOp && history_.version(other) == seen && !may_have_seen(history_, read, history_.value(other))) return false;
-    }
-    return std::none_of(surely_.unversioned.begin(), surely_.unversioned.end(), changes_value) && !misses_a_versioned_change(read, seen);
+  /// This is case 3 of docs/semantics.md. Precondition: advance_to() was last called with the time of the read's call.
+  [[nodiscard]] bool is_late(OpId read) const {
+    if (!misses_shared_version(read) && !misses_unversioned_repetition(read)) return false;
+    return !contradicts_own_version(read) && !misses_an_unversioned_change(read) && !misses_a_versioned_change(read);
   }
 
  private:
@@ -257,16 +261,55 @@ class LateReads {
     }
   }
 
+  void take_in(Returned& returned, const auto& has_returned) const {
+    while (returned.count < by_response_.size() && has_returned(by_response_[returned.count].rank))
+      returned.add(history_, by_response_[returned.count].op, shared_);
+  }
+
   [[nodiscard]] const Tail& tail_at(std::vector<Ranked>::const_iterator position) const {
     return tails_[static_cast<std::size_t>(position - by_version_.begin())];
   }
+  [[nodiscard]] std::int64_t seen_by(OpId read) const { return *of_read(history_, read); }
+  /// Describes the operations that have at least the version that the read saw.
+  [[nodiscard]] const Tail& reached_by(OpId read) const {
+    return tail_at(std::lower_bound(by_version_.begin(), by_version_.end(), Ranked{seen_by(read)}));
+  }
+  [[nodiscard]] bool fits(OpId read, OpId other) const { return may_have_seen(history_, read, history_.value(other)); }
 
-  [[nodiscard]] bool misses_a_versioned_change(OpId read, std::int64_t seen) const {
-    if (surely_.highest_created > seen) return true;
-    const Tail& newer = tail_at(std::upper_bound(by_version_.begin(), by_version_.end(), Ranked{seen}));
+  /// True if an earlier update has the read's value, and a higher version that it may not have created.
+  [[nodiscard]] bool misses_shared_version(OpId read) const {
+    return possibly_.highest_shared.rank > seen_by(read) && fits(read, possibly_.highest_shared.op);
+  }
+
+  /// True if an earlier unversioned update has the read's value, and may have come after the read's version.
+  [[nodiscard]] bool misses_unversioned_repetition(OpId read) const {
+    return std::any_of(possibly_.unversioned.begin(), possibly_.unversioned.end(), [&](OpId update) {
+      if (update == kNoOp || !fits(read, update)) return false;
+      const Tail& reached = reached_by(read);
+      if (history_.transactional() && history_.response(update) >= reached.first_response) return true;  // it may follow a read
+      return history_.call(update) >= reached.first_response || history_.response(update) >= reached.first_call_of_update;
+    });
+  }
+
+  /// True if another operation shows a different value at the read's version.
+  [[nodiscard]] bool contradicts_own_version(OpId read) const {
+    const auto differs = [&](OpId other) { return other != kNoOp && history_.version(other) == seen_by(read) && !fits(read, other); };
+    const Tail& reached = reached_by(read);
+    return differs(reached.first_with_value) || differs(reached.first_with_other_value);
+  }
+
+  [[nodiscard]] bool misses_an_unversioned_change(OpId read) const {
+    return std::any_of(surely_.unversioned.begin(), surely_.unversioned.end(), [&](OpId update) {
+      return update != kNoOp && history_.call(update) > reached_by(read).first_response && !fits(read, update);
+    });
+  }
+
+  [[nodiscard]] bool misses_a_versioned_change(OpId read) const {
+    if (surely_.highest_created > seen_by(read)) return true;
+    const Tail& newer = tail_at(std::upper_bound(by_version_.begin(), by_version_.end(), Ranked{seen_by(read)}));
     OpId change = newer.first_with_value;
-    if (change != kNoOp && may_have_seen(history_, read, history_.value(change))) change = newer.first_with_other_value;
-    return change != kNoOp && !may_have_seen(history_, read, history_.value(change)) && history_.version(change) <= surely_.highest;
+    if (change != kNoOp && fits(read, change)) change = newer.first_with_other_value;
+    return change != kNoOp && !fits(read, change) && history_.version(change) <= surely_.highest;
   }
 
   const History& history_;
@@ -357,7 +400,8 @@ AmbiguousReads ambiguous_reads(const History& history) {
     sort_by_rank(by_call);
     LateReads late(history, key, shared);
     for (const Ranked& read : by_call) {
-      if (late.contains(read.op) && updates.may_explain(read.op)) found.late.push_back(read.op);
+      late.advance_to(read.rank);
+      if (late.is_late(read.op) && updates.may_explain(read.op)) found.late.push_back(read.op);
     }
   }
   return found;

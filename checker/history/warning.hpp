@@ -19,17 +19,15 @@ struct Warning {
 /// The default code for a note that a file parser adds to the header.
 inline constexpr std::string_view kReaderNote = "reader-notes";
 
-/// A copy of the notes in Header::notes, each paired with its code. Comparisons of headers ignore this copy, because they already compare
-/// the notes themselves.
-struct CodedNotes : std::vector<Warning> {
-  friend bool operator==(const CodedNotes&, const CodedNotes&) { return true; }
-};
-
-/// Adds a note with a code to a Header, or to a struct in which a file parser collects notes for a header.
+/// Adds a note to a Header, or to a struct in which a file parser collects notes for a header.
 template <class WithNotes>
 void add_note(WithNotes& to, Warning note) {
-  to.notes.push_back(note.text);
-  to.coded_notes.push_back(std::move(note));
+  to.notes.push_back(std::move(note));
+}
+/// Adds a note that has no code of its own.
+template <class WithNotes>
+void add_reader_note(WithNotes& to, std::string text) {
+  add_note(to, {std::string(kReaderNote), std::move(text)});
 }
 
 }  // namespace clio

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <string_view>
 
-#include "checker/explain/describe.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/wording/describe.hpp"
 
 namespace clio::kafka {
 namespace {

@@ -15,12 +15,12 @@
 #include <optional>
 #include <utility>
 
-#include "checker/explain/describe.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/kafka/calls.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/kafka/state.hpp"
 #include "checker/support/sort_and_unique.hpp"
+#include "checker/wording/describe.hpp"
 
 namespace clio::kafka {
 namespace {

@@ -13,10 +13,10 @@
 #include "checker/asynchronous/asynchronous.hpp"
 #include "checker/asynchronous/changed_histories.hpp"
 #include "checker/asynchronous/questions.hpp"
-#include "checker/explain/few_elements.hpp"
-#include "checker/explain/small.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/measures/staleness.hpp"
+#include "checker/minimise/few_elements.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/validate/validate.hpp"
 
 namespace clio {

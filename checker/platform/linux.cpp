@@ -3,6 +3,7 @@
 //
 // Tested by tests/platform/ and tests/adapters/process_memory_test.cpp.
 #include <fcntl.h>
+#include <link.h>
 #include <malloc.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -43,6 +44,15 @@ std::uint64_t lowest_cgroup_limit(const std::filesystem::path& mount, const std:
 bool is_linux() { return true; }
 
 void set_program_name(const char* /*name*/) {}  // the C library keeps it
+
+std::vector<SharedLibrary> own_libraries() {
+  std::vector<SharedLibrary> libraries;
+  for (const link_map* library = _r_debug.r_map; library != nullptr; library = library->l_next) {
+    const std::filesystem::path file = library->l_name;
+    if (file.has_parent_path()) libraries.push_back({file, library->l_addr == _r_debug.r_ldbase});
+  }
+  return libraries;
+}
 
 std::filesystem::path own_program() {
   std::error_code unknown;

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <vector>
 
 /// All operating system features that Clio uses beyond POSIX. linux.cpp and posix.cpp each implement the whole interface, and the CMake
 /// option CLIO_PLATFORM selects one. The checker itself uses only give_back_memory(); the rest is here because every other component links
@@ -26,6 +27,13 @@ void set_program_name(const char* name);
 /// Returns the absolute path of the running program, or an empty path if it is unknown. Bundled files are located relative to it. Linux
 /// reads the path from /proc. If /proc is missing or points to the dynamic loader, argv[0] is used instead. POSIX: always uses argv[0].
 [[nodiscard]] std::filesystem::path own_program();
+
+struct SharedLibrary {
+  std::filesystem::path file;  ///< the name under which the loader has found it
+  bool is_loader = false;
+};
+/// Lists the shared libraries of the running program, including the dynamic loader. POSIX: returns none.
+[[nodiscard]] std::vector<SharedLibrary> own_libraries();
 
 // Memory
 

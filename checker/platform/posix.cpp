@@ -29,6 +29,7 @@ void set_program_name(const char* name) {
 }
 
 std::filesystem::path own_program() { return program_file(); }
+std::vector<SharedLibrary> own_libraries() { return {}; }
 
 void give_back_memory() {}
 void give_back_large_blocks_at_once() {}

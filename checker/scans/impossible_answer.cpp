@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "checker/explain/describe.hpp"
-#include "checker/explain/phrases.hpp"
-#include "checker/explain/words.hpp"
 #include "checker/history/scan.hpp"
+#include "checker/wording/describe.hpp"
+#include "checker/wording/phrases.hpp"
+#include "checker/wording/words.hpp"
 
 namespace clio::scans {
 namespace {

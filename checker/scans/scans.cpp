@@ -20,8 +20,8 @@
 #include <optional>
 #include <utility>
 
+#include "checker/applicability.hpp"
 #include "checker/decisions.hpp"
-#include "checker/explain/describe.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/platform/platform.hpp"
 #include "checker/scans/expansion.hpp"
@@ -36,6 +36,7 @@
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/validate/scans.hpp"
 #include "checker/views/process_views.hpp"
+#include "checker/wording/describe.hpp"
 
 namespace clio::scans {
 namespace {

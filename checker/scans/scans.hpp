@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/check.hpp"
+#include "checker/check_options.hpp"
 
 namespace clio::scans {
 

@@ -10,11 +10,11 @@
 #include <utility>
 #include <vector>
 
-#include "checker/explain/describe.hpp"
 #include "checker/graph/graph.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/textbook/steps.hpp"
 #include "checker/textbook/textbook.hpp"
+#include "checker/wording/describe.hpp"
 
 namespace clio::textbook {
 namespace {

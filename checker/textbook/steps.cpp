@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 
 namespace clio::textbook {
 

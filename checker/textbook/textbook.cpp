@@ -44,12 +44,12 @@ std::string not_applicable(const History& history) {
   return "it assumes that each read returns the latest preceding write, but " + step_text(history, read) + " does not; use -m serializable";
 }
 
-Verdict decide(const History& history, const Model& model, const CheckOptions& options) {
+Verdict decide(const History& history, const Model& model, const CheckOptions& options, const Recheck& check) {
   const auto start = std::chrono::steady_clock::now();
   if (std::string why = not_applicable(history); !why.empty()) return {.model = &model, .reason = std::move(why), .applies = false};
   const std::vector<OpId> steps = committed_steps(history);
   Verdict verdict = decide_by_conflicts(history, steps);
-  if (model == kViewSerializable && verdict.answer == Answer::violated) verdict = decide_by_views(history, steps, options);
+  if (model == kViewSerializable && verdict.answer == Answer::violated) verdict = decide_by_views(history, steps, options, check);
   verdict.model = &model;
   if (verdict.answer == Answer::satisfied) CLIO_ASSERT(validate::is_equivalent_order(history, model, verdict.witness));
   if (verdict.counterexample && model == kConflictSerializable)

@@ -3,7 +3,7 @@
 #include <span>
 #include <string>
 
-#include "checker/check.hpp"
+#include "checker/check_options.hpp"
 
 namespace clio::textbook {
 
@@ -17,10 +17,11 @@ namespace clio::textbook {
 
 /// Decides the model. The witness of a satisfied verdict is a serial order of the committed transactions. Precondition:
 /// is_schedule_model(model).
-[[nodiscard]] Verdict decide(const History& history, const Model& model, const CheckOptions& options);
+[[nodiscard]] Verdict decide(const History& history, const Model& model, const CheckOptions& options, const Recheck& check);
 
 // The parts of decide(). `steps` must be the result of committed_steps().
 [[nodiscard]] Verdict decide_by_conflicts(const History& history, std::span<const OpId> steps);
-[[nodiscard]] Verdict decide_by_views(const History& history, std::span<const OpId> steps, const CheckOptions& options);
+[[nodiscard]] Verdict decide_by_views(const History& history, std::span<const OpId> steps, const CheckOptions& options,
+                                      const Recheck& check);
 
 }  // namespace clio::textbook

@@ -8,12 +8,12 @@
 #include <utility>
 #include <vector>
 
-#include "checker/explain/describe.hpp"
 #include "checker/explain/story.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/textbook/steps.hpp"
 #include "checker/textbook/textbook.hpp"
+#include "checker/wording/describe.hpp"
 
 namespace clio::textbook {
 namespace {
@@ -118,7 +118,7 @@ Counterexample in_the_schedule(const History& schedule, const ViewQuestion& ques
 
 }  // namespace
 
-Verdict decide_by_views(const History& history, std::span<const OpId> steps, const CheckOptions& options) {
+Verdict decide_by_views(const History& history, std::span<const OpId> steps, const CheckOptions& options, const Recheck& check) {
   const std::vector<OpId> last_writes = writes_before(history, steps);
   const ViewQuestion question = view_question(history, steps, last_writes);
   Verdict verdict = check(question.history, kAdyaSerializable, {.limits = options.limits, .explain = options.explain, .witness = true});

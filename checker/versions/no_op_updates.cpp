@@ -194,7 +194,7 @@ std::optional<Verdict> NoOpCheck::with_optional_no_ops(const Verdict& violation,
     std::vector<OpId> optional = possible_no_ops(operations);
     std::erase_if(optional, has_other_value);
     const SubHistory part = with_optional_updates(history_, operations, optional);
-    const Verdict relaxed = check(part.history, *violation.model, options_of_recheck());
+    const Verdict relaxed = check_(part.history, *violation.model, options_of_recheck());
     if (!relaxed.counterexample) return std::nullopt;
     const std::vector<OpId> remaining = in_whole(part, relaxed.counterexample->operations);
     no_ops = possible_no_ops(remaining);
@@ -203,7 +203,7 @@ std::optional<Verdict> NoOpCheck::with_optional_no_ops(const Verdict& violation,
 }
 
 Verdict NoOpCheck::recheck(const Verdict& violation, const History& relaxed, const std::string& doubt) const {
-  Verdict other = check(relaxed, *violation.model, options_of_recheck());
+  Verdict other = check_(relaxed, *violation.model, options_of_recheck());
   other.spent += violation.spent;
   if (other.answer == Answer::violated) return other;
   return {.model = violation.model,
@@ -258,11 +258,12 @@ void NoOpCheck::settle_pass(Verdict& pass) {
   if (!needs_late_versions_) {
     const Model& strongest = history_.transactional() ? kStrictSerializable : kLinearizable;
     const CheckOptions options{.limits = options_.limits, .explain = false, .keep_witnesses = false};
-    needs_late_versions_ = has_late_reads(history_) && check(history_, strongest, options).answer != Answer::satisfied;
+    needs_late_versions_ = has_late_reads(history_) && check_(history_, strongest, options).answer != Answer::satisfied;
   }
   if (!*needs_late_versions_) return;
   const Verdict* strict = known_for(*pass.model);
-  if (strict == nullptr) strict = &rechecked_.emplace_back(check(with_versions_of_late_reads(history_), *pass.model, options_of_recheck()));
+  if (strict == nullptr)
+    strict = &rechecked_.emplace_back(check_(with_versions_of_late_reads(history_), *pass.model, options_of_recheck()));
   if (strict->answer != Answer::satisfied) pass = *strict;
 }
 

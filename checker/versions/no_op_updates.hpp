@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/check.hpp"
+#include "checker/check_options.hpp"
 
 namespace clio::versions {
 
@@ -18,7 +18,8 @@ inline constexpr const char* kDependsOnNoOps = "updates without a version";
 /// (docs/semantics.md, "Updates that change nothing"), or on versions that may have restarted. Lifetime: borrows its arguments.
 class NoOpCheck {
  public:
-  NoOpCheck(const History& history, const CheckOptions& options) : history_(history), options_(options) {}
+  NoOpCheck(const History& history, const CheckOptions& options, Recheck check)
+      : history_(history), options_(options), check_(std::move(check)) {}
 
   /// Replaces such a verdict with a violation that does not depend on no-ops, or else with unknown.
   /// Cost: O(n log n), unless the counterexample has a possible no-op or the history has late reads. Then the history is checked again.
@@ -40,6 +41,7 @@ class NoOpCheck {
 
   const History& history_;
   const CheckOptions& options_;
+  Recheck check_;
   // These are computed for the first violation.
   std::vector<bool> shares_version_;  // updates_with_shared_versions()
   std::vector<bool> repeats_value_;   // updates_that_repeat_a_value()

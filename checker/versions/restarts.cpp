@@ -1,14 +1,14 @@
-// The readers reject a history that shows a restart (adapters/restarted_versions.cpp). This file answers the opposite question: whether a
-// restart can be ruled out.
+// The readers reject a history that shows a restart (adapters/versions/restarted_versions.cpp). This file answers the opposite question:
+// whether a restart can be ruled out.
 //
 // Tested by tests/checker/evidence/real_versions_test.cpp and tests/oracle/no_op_updates_test.cpp.
 #include "checker/versions/restarts.hpp"
 
 #include <algorithm>
 
-#include "checker/explain/small.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/versions.hpp"
+#include "checker/objects/small.hpp"
 
 namespace clio::versions {
 namespace {

@@ -13,7 +13,7 @@ add_custom_command(OUTPUT ${clio_page}
   DEPENDS ${clio_page_files} ${clio_page_assets}/page.html ${clio_page_assets}/style.css ${PROJECT_SOURCE_DIR}/cmake/embed_page.cmake
   COMMENT "Embedding the report's page" VERBATIM)
 
-file(GLOB clio_report_sources CONFIGURE_DEPENDS judgement/*.cpp draw/*.cpp report/*.cpp report/html/*.cpp)
+file(GLOB clio_report_sources CONFIGURE_DEPENDS judgement/*.cpp draw/*.cpp report/*.cpp report/html/*.cpp ../migrations/trace.cpp ../migrations/results.cpp)
 add_library(clio_report STATIC ${clio_report_sources} ${clio_commit} ${clio_page})
 set_source_files_properties(${clio_commit} ${clio_page} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # a new commit must not recompile a whole batch
 add_dependencies(clio_report clio_commit)
@@ -30,7 +30,8 @@ add_library(clio_verify STATIC ${clio_verify_sources})
 target_link_libraries(clio_verify PUBLIC clio_checker PRIVATE clio_build_options)
 
 # The playground needs neither certificates nor Jepsen's checkers.
-file(GLOB clio_native_report_sources CONFIGURE_DEPENDS certificate/*.cpp jepsen/*.cpp)
+file(GLOB clio_native_report_sources CONFIGURE_DEPENDS certificate/*.cpp jepsen/*.cpp
+  ../migrations/certificate.cpp ../migrations/replay_script.cpp ../migrations/saved_run.cpp)
 target_sources(clio_report PRIVATE ${clio_native_report_sources})
 target_link_libraries(clio_report PUBLIC clio_verify PRIVATE ${CLIO_CADICAL})
 

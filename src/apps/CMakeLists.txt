@@ -5,12 +5,12 @@ endif()
 
 # Everything of the program but main() is a library, so that tests can call it.
 find_package(CLI11 REQUIRED)
-file(GLOB clio_program_sources CONFIGURE_DEPENDS cli/*.cpp)
+file(GLOB_RECURSE clio_program_sources CONFIGURE_DEPENDS cli/*.cpp)
 list(FILTER clio_program_sources EXCLUDE REGEX "/cli/(main|large_allocations)\\.cpp$")
 add_library(clio_program STATIC ${clio_program_sources})
 target_link_libraries(clio_program PUBLIC clio_testing clio_watch CLI11::CLI11 PRIVATE clio_build_options)
 clio_optimise_little(clio_program ONCE)
-set_source_files_properties(cli/shard_identity.cpp PROPERTIES COMPILE_OPTIONS -O1)  # it hashes whole files, and xxHash refuses -Og
+set_source_files_properties(cli/check/shard_identity.cpp PROPERTIES COMPILE_OPTIONS -O1)  # it hashes whole files, and xxHash refuses -Og
 
 # Of a template that several objects instantiate, the linker keeps the first copy. So the optimised objects come first.
 set(clio_hot_objects $<TARGET_OBJECTS:clio_checker> $<TARGET_OBJECTS:clio_adapters>)

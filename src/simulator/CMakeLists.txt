@@ -1,5 +1,5 @@
 # What every run is made of. The browser needs neither records nor their files.
-file(GLOB clio_run_sources CONFIGURE_DEPENDS run/*.cpp)
+file(GLOB clio_run_sources CONFIGURE_DEPENDS scenario/*.cpp faults/*.cpp swarm/*.cpp run/*.cpp)
 if(EMSCRIPTEN)
   list(FILTER clio_run_sources EXCLUDE REGEX "/run/(finding|record|record_file)\\.cpp$")
 endif()
@@ -24,6 +24,6 @@ target_link_libraries(clio_run PUBLIC clio_tracer Threads::Threads)
 
 # Starts the user's servers and clients, or the built-in client, and injects faults.
 file(GLOB clio_servers_sources CONFIGURE_DEPENDS api/*.cpp images/*.cpp compose/*.cpp servers/*.cpp clients/*.cpp)
-add_library(clio_servers STATIC ${clio_servers_sources} ${PROJECT_SOURCE_DIR}/adapters/systems/timed_socket.cpp)
-target_link_libraries(clio_servers PUBLIC clio_run PRIVATE clio_build_options ${CMAKE_DL_LIBS})
+add_library(clio_servers STATIC ${clio_servers_sources} ${PROJECT_SOURCE_DIR}/base/sockets/timed_socket.cpp)
+target_link_libraries(clio_servers PUBLIC clio_run PRIVATE clio_archive clio_build_options)
 clio_optimise_little(clio_servers ONCE)

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "adapters/format.hpp"
+#include "adapters/load/user_command.hpp"
 #include "adapters/names/hints.hpp"
-#include "adapters/user_command.hpp"
 #include "tests/adapters/followed_advice.hpp"
 #include "tests/support/paths.hpp"
 

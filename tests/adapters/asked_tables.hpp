@@ -6,6 +6,7 @@
 #include "adapters/objects/shipped.hpp"
 #include "checker/check.hpp"
 #include "tests/adapters/followed_advice.hpp"
+#include "tests/support/note_texts.hpp"
 
 namespace clio::test {
 
@@ -22,7 +23,7 @@ inline TableAnswer answer_to(const std::string& table, ReadOptions options = {},
   if (!loaded) return {"refused", loaded.error().front().message};
   const Verdict verdict = check(loaded->history, model);
   TableAnswer answer{std::string(name_of(verdict.answer)), verdict.counterexample ? verdict.counterexample->explanation : ""};
-  for (const std::string& note : loaded->history.header().notes) answer.said += "\n" + note;
+  for (const std::string& note : note_texts(loaded->history.header())) answer.said += "\n" + note;
   return answer;
 }
 

@@ -6,8 +6,8 @@
 #include <fstream>
 
 #include "adapters/format.hpp"
-#include "adapters/input/input_text.hpp"
-#include "adapters/input/opened_file.hpp"
+#include "base/files/input_text.hpp"
+#include "base/files/opened_file.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {

@@ -1,4 +1,4 @@
-#include "adapters/input/compressed.hpp"
+#include "base/files/compressed.hpp"
 
 #include <gtest/gtest.h>
 #include <stdlib.h>

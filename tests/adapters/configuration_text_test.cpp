@@ -1,4 +1,4 @@
-#include "adapters/json/configuration_text.hpp"
+#include "base/json/configuration_text.hpp"
 
 #include <gtest/gtest.h>
 

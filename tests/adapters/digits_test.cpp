@@ -1,4 +1,4 @@
-#include "adapters/text/digits.hpp"
+#include "base/text/digits.hpp"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "adapters/weighing.hpp"
+#include "adapters/load/weighing.hpp"
 #include "tests/adapters/asked_tables.hpp"
 
 namespace clio::test {

@@ -2,7 +2,7 @@
 
 #include <limits>
 
-#include "adapters/edn/lexer.hpp"
+#include "base/edn/lexer.hpp"
 
 namespace clio::edn {
 namespace {

@@ -1,10 +1,10 @@
 // Texts as editors and spreadsheets save them.
-#include "adapters/text/encoding.hpp"
+#include "base/text/encoding.hpp"
 
 #include <gtest/gtest.h>
 
 #include "adapters/format.hpp"
-#include "adapters/input/input_text.hpp"
+#include "base/files/input_text.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {

@@ -1,5 +1,5 @@
 // The fast reader of general JSON takes ordinary texts, and means by them what the careful reader means.
-#include "adapters/json/fast_json.hpp"
+#include "base/json/fast_json.hpp"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio {
 namespace {

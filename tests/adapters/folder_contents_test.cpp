@@ -1,5 +1,5 @@
 // Folders as people have them: histories under any name, between notes, pictures and reports.
-#include "adapters/folder_contents.hpp"
+#include "adapters/load/folder_contents.hpp"
 
 #include <gtest/gtest.h>
 

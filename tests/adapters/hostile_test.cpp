@@ -8,7 +8,7 @@
 #include <sstream>
 
 #include "adapters/format.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "tests/adapters/native_text.hpp"
 #include "tests/support/paths.hpp"
 

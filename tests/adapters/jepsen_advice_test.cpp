@@ -48,7 +48,7 @@ TEST(JepsenAdvice, OffersToSkipAnOperationThatDoesNotTouchTheData) {
     const HistoryOrErrors history = read_advised(compact + data + compact, {.columns = {{"ignore", "compact"}}});
     ASSERT_TRUE(history) << data;
     EXPECT_EQ(history->size(), read_advised(data)->size());
-    EXPECT_EQ(history->header().coded_notes.at(0).text, "skipped 2 'compact' operations, as --columns specifies");
+    EXPECT_EQ(history->header().notes.at(0).text, "skipped 2 'compact' operations, as --columns specifies");
   }
   EXPECT_FALSE(advises(compact, "ignore=")) << "nothing would be left";
   EXPECT_EQ(read_advised(keyed, {.columns = {{"ignore", "write"}}})->size(), 2U);
@@ -92,7 +92,7 @@ TEST(JepsenAdvice, AsksHowAnObjectBeginsThatIsOnlyRead) {
 TEST(JepsenAdvice, MentionsKnossosWhereNilIsReadAfterAWrite) {
   const auto mentions = [](const std::string& events, const ReadOptions& options = {}) {
     const HistoryOrErrors history = read_advised(events, options);
-    return !history->header().notes.empty() && history->header().notes.back().ends_with("--read-nil unknown");
+    return !history->header().notes.empty() && history->header().notes.back().text.ends_with("--read-nil unknown");
   };
   const std::string write = advised_operation("write", "1", "1"), read = advised_operation("read", "nil", "nil");
   EXPECT_TRUE(mentions(write + read));

@@ -5,6 +5,7 @@
 #include "adapters/formats/lecture/lecture.hpp"
 #include "checker/check.hpp"
 #include "tests/adapters/native_text.hpp"
+#include "tests/support/note_texts.hpp"
 
 namespace clio {
 namespace {
@@ -14,7 +15,7 @@ History json_events(std::string_view text, const ReadOptions& options = {}) { re
 
 std::string notes_of(const History& h) {
   std::string text;
-  for (const std::string& note : h.header().notes) text += note + "\n";
+  for (const std::string& note : note_texts(h.header())) text += note + "\n";
   return text;
 }
 

@@ -200,7 +200,7 @@ TEST(JepsenLog, MayEndWithoutALineBreak) {
   EXPECT_TRUE(whole.header().notes.empty());
   const History doubtful = read_log("0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1");
   ASSERT_EQ(doubtful.header().notes.size(), 1u);
-  EXPECT_EQ(doubtful.header().notes[0], "the last line has no line break: if the text was truncated there, the value in line 2 may have been longer");
+  EXPECT_EQ(doubtful.header().notes[0].text, "the last line has no line break: if the text was truncated there, the value in line 2 may have been longer");
   for (const char* half : {"0\t:o", "0\t:ok\t:wri"})
     EXPECT_EQ(read_log("INFO  jepsen.util - 0\t:invoke\t:write\t1\nINFO  jepsen.util - " + std::string(half)).status(op(0)), Status::unknown) << half;
 }

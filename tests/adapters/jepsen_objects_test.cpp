@@ -129,7 +129,7 @@ TEST(JepsenValues, AnOkSaysWhatWasWritten) {
   EXPECT_EQ(check(other, kLinearizable).answer, Answer::satisfied);
   ASSERT_EQ(other.header().notes.size(), 1u);
   EXPECT_EQ(
-      other.header().notes[0],
+      other.header().notes[0].text,
       "1 operation was completed with a value that differs from the invocation's (first in line 2): Clio uses the value of the completion");
 }
 
@@ -313,7 +313,7 @@ TEST(JepsenLocks, WhatNoModelLooksAtIsNoted) {
                               {0, "ok", "release", "nil"},
                               {process, "invoke", "acquire", "nil"},
                               {process, "ok", "acquire", second}});
-    return h.header().notes.empty() ? std::string() : h.header().notes.front();
+    return h.header().notes.empty() ? std::string() : h.header().notes.front().text;
   };
   EXPECT_NE(note("2", "1", 1).find("returned 1 (line 6) after an earlier acquire returned 2 (line 2)"), std::string::npos);
   EXPECT_NE(note("{:client \"a\", :fence 2}", "{:client \"b\", :fence 2}", 1).find("fencing tokens"), std::string::npos);
@@ -323,7 +323,7 @@ TEST(JepsenLocks, WhatNoModelLooksAtIsNoted) {
   const History twice =
       edn_of({{0, "invoke", "acquire", "nil"}, {0, "ok", "acquire", "nil"}, {0, "invoke", "acquire", "nil"}, {0, "ok", "acquire", "nil"}});
   ASSERT_EQ(twice.header().notes.size(), 1u);
-  EXPECT_NE(twice.header().notes.front().find("reentrant"), std::string::npos);
+  EXPECT_NE(twice.header().notes.front().text.find("reentrant"), std::string::npos);
 }
 
 TEST(JepsenDrain, SaysWhatCameOutNowhere) {
@@ -334,7 +334,7 @@ TEST(JepsenDrain, SaysWhatCameOutNowhere) {
                             {0, "invoke", "drain", "nil"},
                             {0, "ok", "drain", "[1]"}});
   ASSERT_EQ(h.header().notes.size(), 1u);
-  EXPECT_NE(h.header().notes.front().find("at least 1 element was added before the drain in line 5"), std::string::npos);
+  EXPECT_NE(h.header().notes.front().text.find("at least 1 element was added before the drain in line 5"), std::string::npos);
 }
 
 TEST(JepsenCounters, CountByOneWhereTheCallNamesNoAmount) {

@@ -92,7 +92,7 @@ TEST(JepsenTimes, OfCompletionsAloneAreUnknown) {
   EXPECT_EQ(check(h, kSerializable).answer, Answer::satisfied);
   EXPECT_NE(check(h, kStrictSerializable).answer, Answer::violated);
   ASSERT_EQ(h.header().notes.size(), 1u);
-  EXPECT_EQ(h.header().notes[0].substr(0, 49), "no operation has an invocation (:type :invoke): t");
+  EXPECT_EQ(h.header().notes[0].text.substr(0, 49), "no operation has an invocation (:type :invoke): t");
 }
 
 TEST(JepsenTimes, OfACallThatIsMissingAreAsEarlyAsTheyMayBe) {
@@ -103,7 +103,7 @@ TEST(JepsenTimes, OfACallThatIsMissingAreAsEarlyAsTheyMayBe) {
   EXPECT_EQ(times_of(h), "10-20 10-30 40-50");
   EXPECT_EQ(check(h, kLinearizable).answer, Answer::satisfied);
   ASSERT_EQ(h.header().notes.size(), 1u);
-  EXPECT_EQ(h.header().notes[0].substr(0, 50), "1 of 3 operations have no invocation: Clio assumes");
+  EXPECT_EQ(h.header().notes[0].text.substr(0, 50), "1 of 3 operations have no invocation: Clio assumes");
 }
 
 TEST(JepsenTimes, AFileIsReadInItsOrderWhateverItsIndexesSay) {
@@ -113,7 +113,7 @@ TEST(JepsenTimes, AFileIsReadInItsOrderWhateverItsIndexesSay) {
   const History h = timed_edn(text);
   EXPECT_EQ(times_of(h), "1-2 3-4");
   ASSERT_EQ(h.header().notes.size(), 1u);
-  EXPECT_EQ(h.header().notes[0].substr(0, 66), ":index does not increase from event to event (first in line 3), so");
+  EXPECT_EQ(h.header().notes[0].text.substr(0, 66), ":index does not increase from event to event (first in line 3), so");
 }
 
 }  // namespace

@@ -33,7 +33,7 @@ HistoryOrErrors read_workload(const std::string& events, const ReadOptions& opti
 std::string workload_verdict(const std::string& events, const ReadOptions& options = {}) {
   const HistoryOrErrors history = read_workload(events, options);
   if (!history) return history.error().front().message.substr(history.error().front().message.find("pass "));
-  EXPECT_NE(history->header().notes.back().find("checked with --object"), std::string::npos);
+  EXPECT_NE(history->header().notes.back().text.find("checked with --object"), std::string::npos);
   return history->header().initial.to_json() + (check(*history, kLinearizable).answer == Answer::satisfied ? " holds" : " is violated");
 }
 
@@ -72,7 +72,7 @@ TEST(JepsenWorkloads, ANegativeBalanceNeedsTheUsersWord) {
 
 TEST(JepsenWorkloads, TheNoteNamesAReadWithAnotherTotal) {
   const HistoryOrErrors history = read_workload(balances_of_two(5, 5) + kTransferOfThree + balances_of_two(5, 8));
-  EXPECT_NE(history->header().notes.back().find("The read in line 6 returns a different total"), std::string::npos);
+  EXPECT_NE(history->header().notes.back().text.find("The read in line 6 returns a different total"), std::string::npos);
 }
 
 TEST(JepsenWorkloads, ALongChainOfTransfersIsNotShrunkOneByOne) {

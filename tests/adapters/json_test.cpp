@@ -40,12 +40,12 @@ TEST(Json, TakesWhatAnObjectAroundTheOperationsSays) {
   EXPECT_EQ(h.header().name, "run 5");
   EXPECT_EQ(h.object(), Object::queue);
   ASSERT_FALSE(h.header().notes.empty());
-  EXPECT_EQ(h.header().notes.front(), "ignored these fields outside the array of operations: 'seed'");
+  EXPECT_EQ(h.header().notes.front().text, "ignored these fields outside the array of operations: 'seed'");
   EXPECT_EQ(written_native(
                 json(R"([{"client":0,"start":1,"end":2,"ops":[{"op":"put","key":"x","value":1},{"op":"get","key":"y","value":null}]}])")),
             "{\"clio\":1}\n{\"process\":0,\"txn\":[{\"op\":\"write\",\"key\":\"x\",\"value\":1},{\"op\":\"read\",\"key\":\"y\",\"value\":"
             "null}],\"call\":1,\"return\":2}\n");
-  EXPECT_EQ(json(R"({"history":[{"client":0,"op":"get","value":null}],"faults":[{"at":5}]})").header().notes.front(),
+  EXPECT_EQ(json(R"({"history":[{"client":0,"op":"get","value":null}],"faults":[{"at":5}]})").header().notes.front().text,
             "ignored these fields outside the array of operations: 'faults'");
   EXPECT_TRUE(json(R"([{"client":0,"txn":[{"op":"put","key":"x","value":1}]}])").transactional());
   EXPECT_TRUE(json_complaint(R"([{"client":0,"ops":[{"op":"put","key":"x","value":1}]}])")

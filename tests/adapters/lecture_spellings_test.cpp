@@ -10,8 +10,9 @@
 #include "adapters/formats/lecture/diagram.hpp"
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/formats/lecture/program.hpp"
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/note_texts.hpp"
 
 namespace clio {
 namespace {
@@ -116,7 +117,7 @@ TEST(LectureSpellings, TheLayoutSaysWhatRealTimeIs) {
     const HistoryOrErrors history = read_lecture(text);
     ASSERT_TRUE(history) << text;
     ASSERT_EQ(history->header().notes.size(), std::string_view(text).starts_with("w1") ? 2U : 1U) << text;  // that may be a schedule
-    const std::string& note = history->header().notes.front();
+    const std::string& note = history->header().notes.front().text;
     EXPECT_TRUE(note.starts_with("real time was inferred") || note.starts_with("real time is ignored")) << note;
   }
 }
@@ -124,7 +125,7 @@ TEST(LectureSpellings, TheLayoutSaysWhatRealTimeIs) {
 /// The warning about an ambiguous line, or an empty string.
 std::string spelled_ambiguity(const std::string& text) {
   const History history = test::history_of(text);
-  for (const Warning& note : history.header().coded_notes) {
+  for (const Warning& note : history.header().notes) {
     if (note.code == "ambiguous-line") return note.text;
   }
   return {};
@@ -228,7 +229,7 @@ TEST(LectureSpellings, ExplanationsKeepTheSpellingOfTheInitialValue) {
     EXPECT_EQ(spelled_operations(text), "A R(x)" + spelling);
     const History history = test::history_of(text);
     EXPECT_EQ(draw_lecture(history), text);
-    EXPECT_EQ(history.header().notes,
+    EXPECT_EQ(note_texts(history.header()),
               std::vector{"assumed that the initial value is " + spelling + "; to change that, add a line \"# initial: VALUE\""});
   }
 }
@@ -372,7 +373,7 @@ class RandomSpelling {
       }
       plain += classic + std::string(kStepColumns - classic.size(), ' ');
       spelled += separators[layout_] + text;
-      if (layout_ == 0 || layout_ == 4) spelled.append(kStepColumns - lecture::columns_of(text), ' ');
+      if (layout_ == 0 || layout_ == 4) spelled.append(kStepColumns - character_count(text), ' ');
     }
     plain += '\n';
     spelled += (layout_ == 2 ? " \\\\" : "") + pick({"\n", "\r\n", "\n\n", "\n-------\n", "\n─────\n"});

@@ -4,6 +4,7 @@
 
 #include "tests/adapters/native_text.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/note_texts.hpp"
 
 namespace clio {
 namespace {
@@ -202,19 +203,19 @@ TEST(Lint, MessagesSayWhatIsMeant) {
 
 TEST(Lint, PassesOnWhatTheReaderNoted) {
   HistoryBuilder builder;
-  builder.header().notes = {"the column 'colour' is left out", "times are taken as milliseconds"};
+  for (const char* text : {"the column 'colour' is left out", "times are taken as milliseconds"}) add_reader_note(builder.header(), text);
   const auto built = std::move(builder).build();
   ASSERT_TRUE(built);
   std::vector<std::string> messages;
   for (const LintFinding& finding : lint(*built)) {
     if (finding.rule == "reader-notes") messages.push_back(finding.message);
   }
-  EXPECT_EQ(messages, built->header().notes);
+  EXPECT_EQ(messages, note_texts(built->header()));
 }
 
 TEST(Lint, GivesANoteItsOwnCodeUnderTheRuleOfAllNotes) {
   HistoryBuilder builder;
-  builder.header().notes = {"one"};
+  add_reader_note(builder.header(), "one");
   add_note(builder.header(), {"whole-minutes", "another", "short"});
   const std::vector<LintFinding> findings = lint(std::move(builder).build().value());
   EXPECT_EQ(warning_of(findings.at(0)), (Warning{"reader-notes", "one"}));

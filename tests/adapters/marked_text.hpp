@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "adapters/format.hpp"
+#include "tests/support/note_texts.hpp"
 
 namespace clio::test {
 
@@ -48,7 +49,7 @@ inline std::string marks_of(const History& history) {
 }
 
 inline bool has_note(const History& history, std::string_view part) {
-  const std::vector<std::string>& notes = history.header().notes;
+  const std::vector<std::string> notes = note_texts(history.header());
   return std::any_of(notes.begin(), notes.end(), [&](const std::string& note) { return note.find(part) != std::string::npos; });
 }
 

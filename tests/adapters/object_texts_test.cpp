@@ -64,7 +64,7 @@ TEST(Limo, LeavesCallsUnknownAtACrashAndSaysSo) {
   const History h = history_of(read_limo, "# @object stack\n[1] call push 1\ncrash\n[1] call pop\n[1] return 1\n");
   EXPECT_EQ(h.status(id_at<OpId>(0)), Status::unknown);
   ASSERT_EQ(h.header().notes.size(), 1u);
-  EXPECT_TRUE(h.header().notes.front().starts_with("the crash in line 3 leaves calls pending: "));
+  EXPECT_TRUE(h.header().notes.front().text.starts_with("the crash in line 3 leaves calls pending: "));
 }
 
 TEST(Axe, TakesLineBreaksAndCommentsForBlanks) {

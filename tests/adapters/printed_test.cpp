@@ -5,6 +5,7 @@
 
 #include "adapters/formats/json/json.hpp"
 #include "tests/adapters/native_text.hpp"
+#include "tests/support/note_texts.hpp"
 
 namespace clio {
 namespace {
@@ -16,7 +17,7 @@ const std::string kExpected =
 std::string operations(std::string_view text, std::vector<std::string>& notes) {
   const HistoryOrErrors history = test::read_padded(read_json, text, {});
   if (!history) return history.error().front().message;
-  notes = history->header().notes;
+  notes = note_texts(history->header());
   const std::string native = test::written_native(*history, {.lossy = true});
   return native.substr(native.find('\n') + 1);
 }

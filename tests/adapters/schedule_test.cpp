@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "tests/adapters/native_text.hpp"
 
 namespace clio {

@@ -1,5 +1,5 @@
 // Folders that are one history, and folders that are not.
-#include "adapters/session_files.hpp"
+#include "adapters/load/session_files.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 #include <gtest/gtest.h>

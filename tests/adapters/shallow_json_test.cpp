@@ -1,5 +1,5 @@
 // Where a text is nested too deeply for a tree. tests/apps/cli/limits_test.cpp gives such texts to the commands.
-#include "adapters/json/shallow_json.hpp"
+#include "base/json/shallow_json.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 
 #include "adapters/format.hpp"
 #include "adapters/lint.hpp"
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "tests/adapters/asked_tables.hpp"
 
 namespace clio {
@@ -57,7 +57,7 @@ TEST(StepLines, TheLinesAreRealTimeUnlessTheyAreADiagram) {
 
 std::string step_warning(const std::string& text, std::string_view code) {
   const History history = load_bytes("report.txt", text).value().history;
-  for (const Warning& note : history.header().coded_notes) {
+  for (const Warning& note : history.header().notes) {
     if (note.code == code) return note.text;
   }
   return {};

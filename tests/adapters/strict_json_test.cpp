@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "adapters/json/strict_json.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/json/strict_json.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio {
 namespace {

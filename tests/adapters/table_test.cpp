@@ -5,6 +5,7 @@
 
 #include "adapters/formats/csv/csv.hpp"
 #include "tests/adapters/native_text.hpp"
+#include "tests/support/note_texts.hpp"
 
 namespace clio::table {
 namespace {
@@ -17,7 +18,7 @@ std::string read(std::string_view text, const ReadOptions& options = {}) {
 }
 
 std::vector<std::string> notes(std::string_view text, const ReadOptions& options = {}) {
-  return test::history_of(read_csv, text, options).header().notes;
+  return note_texts(test::history_of(read_csv, text, options).header());
 }
 
 TEST(Table, TakesNamesWithOneMeaning) {

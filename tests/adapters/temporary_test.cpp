@@ -1,4 +1,4 @@
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,9 +4,9 @@
 #include <map>
 #include <string>
 
-#include "adapters/folder_contents.hpp"
 #include "adapters/format.hpp"
 #include "adapters/lint.hpp"
+#include "adapters/load/folder_contents.hpp"
 #include "checker/check.hpp"
 #include "tests/support/temporary_folder.hpp"
 

@@ -1,4 +1,4 @@
-#include "adapters/input/unrecognised.hpp"
+#include "adapters/load/unrecognised.hpp"
 
 #include <gtest/gtest.h>
 

@@ -233,8 +233,9 @@ TEST(VersionText, TwoVersionsInOneRowNeedAMappingForEachOperation) {
 TEST(VersionText, ASuggestedColumnIsAddedToTheMappedOne) {
   const std::string text = "client,op,key,value,commit_ts,CreateIndex,read_ts\nw,put,k,a,20,1,\nw,get,k,a,,2,21\n";
   const HistoryOrErrors history = read_text(*format_named("csv"), text, {.columns = {{"version", "commit_ts"}}, .version_order = true});
-  ASSERT_FALSE(history.has_value());
-  EXPECT_NE(history.error().front().message.find("version=commit_ts,version=read_ts "), std::string::npos);
+  const Warning* const note = find_note(history.value().header(), "unmapped-versions");
+  ASSERT_NE(note, nullptr);
+  EXPECT_NE(note->text.find("version=commit_ts,version=read_ts "), std::string::npos);
 }
 
 TEST(VersionText, AColumnThatMayContainVersionsMustBeMappedOrIgnored) {

@@ -27,7 +27,7 @@ step_fetch() {
   mkdir -p "$work"
   unpack bookworm "$root" libstdc++-12-dev libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev \
     libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev libgtest-dev python3 bash dash coreutils diffutils grep sed gzip procps mount iproute2 \
-    netbase libc-bin binutils cmake
+    libutfcpp-dev libutf8proc-dev liburiparser-dev libarchive-dev liblzma-dev libbz2-dev netbase libc-bin binutils cmake
   # Absolute links would lead out of the tree.
   find "$root" -type l -lname '/*' -print0 | while read -rd '' link; do ln -sfnr "$root$(readlink "$link")" "$link"; done
   /usr/bin/python3 -m compileall -q "$root"/usr/lib/python3.*

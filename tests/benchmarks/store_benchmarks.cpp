@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "src/testing/gate/config.hpp"
+#include "src/testing/gate/config/config.hpp"
 #include "src/testing/gate/run.hpp"
 #include "src/testing/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"

@@ -754,7 +754,8 @@ class TraceTest(ReportTest):
         self.assertGreaterEqual(self.value("page.history.size"), 60)
 
     def test_a_trace_that_cannot_be_read_is_said_to_be_left_out(self):
-        write_lines(self.path("torn.jsonl"), [{"process": 0, "op": "write", "key": "x", "value": 1, "call": 0, "return": 1}])
+        write_lines(self.path("torn.jsonl"), [{"process": 0, "op": "write", "key": "x", "value": 1, "call": 0, "return": 1},
+                                              {"process": 0, "op": "read", "key": "x", "value": 1, "call": 2, "return": 3}])
         with open(self.path("torn-trace.jsonl"), "w", encoding="utf-8") as file:
             file.write('{"at":1,"event":"started","node":0}\n{"at":2,"ev')
         self.open(self.report(self.path("torn.jsonl"), name="torn.html"))

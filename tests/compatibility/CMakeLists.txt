@@ -2,6 +2,8 @@ find_package(Python3 3.8 COMPONENTS Interpreter)
 if(Python3_Interpreter_FOUND)
   add_test(NAME OrdinaryLogs.GetTheirVerdicts COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/ordinary_logs_test.py $<TARGET_FILE:clio>)
   set_tests_properties(OrdinaryLogs.GetTheirVerdicts PROPERTIES LABELS compatibility TIMEOUT 1800)
+  add_test(NAME StoredFiles.OfAllReleasesOpen COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/stored_files_test.py)
+  set_tests_properties(StoredFiles.OfAllReleasesOpen PROPERTIES LABELS compatibility TIMEOUT 600 ENVIRONMENT "CLIO=$<TARGET_FILE:clio>")
   foreach(class IN ITEMS IncludedStore Programs)
     add_test(NAME SavedRuns.${class} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/replay_test.py ${class})
     set_tests_properties(SavedRuns.${class} PROPERTIES LABELS compatibility TIMEOUT 600 ENVIRONMENT "CLIO=$<TARGET_FILE:clio>"

@@ -11,6 +11,7 @@ import saved_runs
 
 CLIO = pathlib.Path(os.environ["CLIO"]).resolve()
 RELEASES = sorted(saved_runs.FIXTURES.iterdir())
+SCRIPTED = saved_runs.FIXTURES / "0.6.0"  # its runs have no replay.json
 REPRODUCED = "The replay of the smallest run reproduces the failure."
 OTHER_FAILURE = "The replay of the smallest run has a failure, but not the saved one"
 
@@ -50,14 +51,15 @@ class ReplayTest(unittest.TestCase):
 
 class IncludedStore(ReplayTest):
     def test_the_failures_of_releases_are_reproduced(self):
-        self.assertGreaterEqual(len(RELEASES), 2)
+        self.assertGreaterEqual(len(RELEASES), 6)
         for release in RELEASES:
             self.replay(1, f"Another build of Clio saved the run ({release.name} at ", release / "stale")
-            self.replay(1, "The replay of the whole run reproduces the failure.", release / "known")
+            if release.name >= saved_runs.FIRST_WITH_KNOWN:
+                self.replay(1, "run reproduces the failure.", release / "known")
             self.replay(1, "reproduces the failure.", release / "invariant")
 
     def test_the_seed_is_tried_if_the_smallest_run_passes(self):
-        run = self.copy_of(RELEASES[0] / "stale")
+        run = self.copy_of(SCRIPTED / "stale")
         edit(run / "smallest.json", '"any"', '"primary"')
         self.replay(1, "The replay of the whole run reproduces the failure.", run)
         edit(run / "repro.sh", "async-primary-backup", "primary-backup")
@@ -65,10 +67,10 @@ class IncludedStore(ReplayTest):
         self.replay(2, "The replay of the whole run passes.", run)
 
     def test_another_model_or_invariant_is_not_the_saved_failure(self):
-        run = self.copy_of(RELEASES[0] / "stale")
+        run = self.copy_of(SCRIPTED / "stale")
         edit(run / "repro.sh", "linearizable is violated", "monotonic-writes is violated")
         self.replay(2, OTHER_FAILURE, run)
-        run = self.copy_of(RELEASES[0] / "invariant")
+        run = self.copy_of(SCRIPTED / "invariant")
         edit(run / "repro.sh", "has applied", "has forgotten")
         self.replay(2, OTHER_FAILURE, run)
 
@@ -87,12 +89,13 @@ class IncludedStore(ReplayTest):
 
     def test_a_damaged_run_is_rejected(self):
         self.replay(2, "is not the directory of a saved run", self.project)
-        run = self.copy_of(RELEASES[0] / "stale")
+        run = self.copy_of(SCRIPTED / "stale")
         script = (run / "repro.sh").read_text()
         for length in (0, len(script) // 2, len(script) - 5):
             (run / "repro.sh").write_text(script[:length])
             self.replay(2, "is not a script that Clio 0.3.0 to 0.7.0 generated", run)
-        for plan, message in (("{", "is damaged"), ('{"clio_replay": 1}', "is damaged"), ('{"clio_replay": 2}', "a later version")):
+        for plan, message in (("{", "is damaged"), ('{"clio_replay": 1}', "is damaged"), ('{"clio_replay": 2}', "is damaged"),
+                              ('{"clio_replay": 3}', "a later version")):
             (run / "replay.json").write_text(plan)
             self.replay(2, message, run)
 
@@ -106,10 +109,20 @@ class Programs(ReplayTest):
 
     def test_a_run_is_replayed_in_the_project_that_contains_it(self):
         for name, status in (("exits", 2), ("maelstrom", 254)):
-            run = RELEASES[0] / name
+            run = SCRIPTED / name
             self.expect(status, "set CLIO_PROJECT", CLIO, "replay", run)
             below = (run / "repro.sh").read_text().split("\nbelow=")[1].split("\n")[0]
             self.expect(1, REPRODUCED, CLIO, "replay", shutil.copytree(run, self.project / below))
+
+    def test_a_run_that_was_copied_alone_can_be_debugged(self):
+        new = saved_runs.save_gate_runs(CLIO, self.project, {"exits": saved_runs.PROGRAMS["exits"]})["exits"]
+        copies = [self.copy_of(run) for run in (new, *(release / "exits" for release in RELEASES))]
+        copies.append(self.copy_of(RELEASES[0] / "exits"))
+        (copies[-1] / "repro.sh").unlink()
+        shutil.rmtree(self.project / "clio-gate")
+        (self.project / "gate.json").unlink()
+        for run in copies:
+            self.expect(0, "stopped at 42", CLIO, "debug", run, "--run", "echo stopped at $((6 * 7))", CLIO_PROJECT=self.project)
 
     def test_only_the_same_exit_is_the_saved_failure(self):
         new = saved_runs.save_gate_runs(CLIO, self.project, {"exits": saved_runs.PROGRAMS["exits"]})["exits"]
@@ -120,22 +133,26 @@ class Programs(ReplayTest):
                                  ('print("cannot write k1", file=sys.stderr); sys.exit(3)', OTHER_FAILURE),
                                  ("pass", "The replay of the smallest run passes.")):
             server.write_text(source.replace('sys.exit("cannot write k1")', other_exit))
-            for run in (RELEASES[0] / "exits", new):
+            for run in (SCRIPTED / "exits", new):
                 self.replay(2, text, run)
+        server.write_text(source.replace('sys.exit("cannot write k1")', "sys.exit(3)"))
+        self.replay(2, OTHER_FAILURE, RELEASES[0] / "exits")
         server.unlink()
-        self.replay(2, "The replay of the whole run ended with an error", RELEASES[0] / "ignores")
+        self.replay(2, "The replay of the whole run ended with an error", SCRIPTED / "ignores")
 
     def test_a_crash_of_a_node_is_not_its_wrong_response(self):
         new = saved_runs.save_maelstrom_run(CLIO, self.project)
         self.expect(1, "Analysis invalid!", new / "repro.sh", "smallest")
         self.expect(1, REPRODUCED, as_another_build(new) / "repro.sh")
         saved_runs.write_node(self.project, "exit 3")
-        for run in (RELEASES[0] / "echo", RELEASES[0] / "maelstrom", new):
+        for run in (SCRIPTED / "echo", SCRIPTED / "maelstrom", new):
             self.replay(2, OTHER_FAILURE, run)
 
     def test_a_removed_password_must_be_put_back(self):
         subject = {"command": 'PASSWORD=hunter2; [ ${#PASSWORD} = 7 ] && cp recorded.jsonl {out}', "keeps": ["linearizable"]}
         run = saved_runs.save_gate_runs(CLIO, self.project, {"secret": subject})["secret"]
+        self.expect(1, "linearizable is violated", run / "repro.sh")
+        (self.project / "gate.json").unlink()
         self.expect(2, "replace *** with the password in", run / "repro.sh")
         edit(run / "replay.json", "***", "hunter2")
         self.expect(1, "linearizable is violated", run / "repro.sh")

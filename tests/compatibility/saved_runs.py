@@ -15,6 +15,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[1]
 FIXTURES = TESTS / "compatibility/saved_runs"
 NEEDED = {"repro.sh", "replay.json", "meta.json", "history.jsonl", "smallest.json", "smallest.jsonl", "history.edn", "scenario.json",
           "run.json", "results.json"}
+FIRST_WITH_KNOWN = "0.5.0"
 MAELSTROM = "-w echo --bin ./node --node-count 1 --time-limit 1 --rate 3"
 STALE_READ = '{"process":0,"op":"write","value":1,"call":1,"return":2}\n{"process":1,"op":"read","value":null,"call":3,"return":4}\n'
 
@@ -63,9 +64,9 @@ def save_gate_runs(clio, project, subjects, seeds=1, faults="none", sampled=0):
     return runs
 
 
-def save_store_runs(clio, project):
+def save_store_runs(clio, project, stores=STORES):
     """With more seeds, the mutant would also violate its model."""
-    return {**save_gate_runs(clio, project, STORES, seeds=100, faults="all"), **save_gate_runs(clio, project, MUTANT, seeds=1, faults="all")}
+    return {**save_gate_runs(clio, project, stores, seeds=100, faults="all"), **save_gate_runs(clio, project, MUTANT, seeds=1, faults="all")}
 
 
 def save_maelstrom_run(clio, project):
@@ -81,7 +82,8 @@ def main():
     with tempfile.TemporaryDirectory() as temporary:
         project = pathlib.Path(os.path.realpath(temporary)) / "a project"
         write_project(project)
-        runs = {**save_store_runs(clio, project), **save_gate_runs(clio, project, PROGRAMS),
+        stores = {name: store for name, store in STORES.items() if "known" not in store or release.name >= FIRST_WITH_KNOWN}
+        runs = {**save_store_runs(clio, project, stores), **save_gate_runs(clio, project, PROGRAMS),
                 "maelstrom": save_maelstrom_run(clio, project)}
         for name, run in runs.items():
             for file in (file for file in run.rglob("*") if file.name in NEEDED):

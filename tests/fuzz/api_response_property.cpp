@@ -3,7 +3,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "src/simulator/api/rules.hpp"
 
 namespace clio::fuzz {

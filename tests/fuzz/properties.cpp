@@ -12,7 +12,7 @@
 #include "adapters/formats/native/fast_line.hpp"
 #include "adapters/formats/native/native.hpp"
 #include "adapters/formats/native/plain_line.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "tests/support/columnar_seal.hpp"
 #include "tests/support/history_difference.hpp"
 #include "tests/support/jepsen_readers.hpp"

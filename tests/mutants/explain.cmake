@@ -4,54 +4,54 @@ set(names "Anomalies.*")
 set(registers "OfEveryObject/Explanations.AreConfirmedAndMinimalAndTheirCyclesHold/register")
 
 # Shrinking.
-mutant(NAME shrinking_keeps_a_superfluous_operation TESTS clio_evidence_tests FILE checker/explain/shrink.cpp
+mutant(NAME shrinking_keeps_a_superfluous_operation TESTS clio_evidence_tests FILE checker/minimise/shrink.cpp
   FIND "if (chunk == 1) return removed;" REPLACE "if (chunk <= 2) return removed;"
   CAUGHT_BY "${registers}")
-mutant(NAME shrinking_takes_an_open_question_for_a_no TESTS clio_evidence_tests FILE checker/explain/shrink.cpp
+mutant(NAME shrinking_takes_an_open_question_for_a_no TESTS clio_evidence_tests FILE checker/minimise/shrink.cpp
   FIND ": finding.reason;\n      return undecided_ = true, false;" REPLACE ": finding.reason;\n      return false;"
   CAUGHT_BY "Shrinking.AdmitsQuestionsThatTheEngineLeftOpen" FEW)
-mutant(NAME shrinking_takes_an_open_question_for_a_yes TESTS clio_evidence_tests FILE checker/explain/shrink.cpp
+mutant(NAME shrinking_takes_an_open_question_for_a_yes TESTS clio_evidence_tests FILE checker/minimise/shrink.cpp
   FIND "if (finding.answer == Answer::satisfied) return false;" REPLACE ""
   CAUGHT_BY "Shrinking.*")
-mutant(NAME leaving_out_forgets_who_read TESTS clio_evidence_tests FILE checker/explain/removal_sources.cpp
+mutant(NAME leaving_out_forgets_who_read TESTS clio_evidence_tests FILE checker/minimise/removal_sources.cpp
   FIND "    for (const std::uint32_t reader : readers_[cell]) {\n      if (kept[reader] == 0) continue;\n      kept[reader] = 0;\n      lost(reader);\n    }"
   REPLACE ""
   CAUGHT_BY "Trimming.TakesOutNoMoreThanItMustOfRegisters")
-mutant(NAME leaving_out_forgets_failed_cas TESTS clio_evidence_tests FILE checker/explain/removal_sources.cpp
+mutant(NAME leaving_out_forgets_failed_cas TESTS clio_evidence_tests FILE checker/minimise/removal_sources.cpp
   FIND "(cells->second.size() > 1 || cells->second.front() != read_cell_[i])) kept[i] = 0;" REPLACE "false) kept[i] = 0;"
   CAUGHT_BY "Trimming.TakesOutNoMoreThanItMustOfRegisters")
-mutant(NAME leaving_out_takes_overwritten_for_gone TESTS clio_evidence_tests FILE checker/explain/sources_in_time.cpp
+mutant(NAME leaving_out_takes_overwritten_for_gone TESTS clio_evidence_tests FILE checker/minimise/sources_in_time.cpp
   FIND "if (at->overwritten >= called) {" REPLACE "if (at->overwritten == kNever) {"
   CAUGHT_BY "OfEveryObject/Trimming.LeavesWhatTheValidatorTakesForClosed/register:SourcesInTime.*")
 
 # The cycle.
-mutant(NAME cycles_are_not_the_shortest TESTS clio_evidence_tests FILE checker/explain/inquiry.cpp
+mutant(NAME cycles_are_not_the_shortest TESTS clio_evidence_tests FILE checker/diagnose/inquiry.cpp
   FIND "if (!best || rank < best->rank) best =" REPLACE "if (!best || rank > best->rank) best ="
   CAUGHT_BY "Contradictions.*:${transcript}")
-mutant(NAME edges_of_real_time_are_called_session_order TESTS clio_evidence_tests FILE checker/explain/inquiry.cpp
+mutant(NAME edges_of_real_time_are_called_session_order TESTS clio_evidence_tests FILE checker/diagnose/inquiry.cpp
   FIND "add({.from = a, .to = b, .relation = Relation::real_time});" REPLACE "add({.from = a, .to = b, .relation = Relation::session_order});"
   CAUGHT_BY "Contradictions.AreTheShortestWayToSayIt")
-mutant(NAME edges_of_write_order_are_called_reads_from TESTS clio_evidence_tests FILE checker/explain/inquiry.cpp
+mutant(NAME edges_of_write_order_are_called_reads_from TESTS clio_evidence_tests FILE checker/diagnose/inquiry.cpp
   FIND "between(Relation::write_order," REPLACE "between(Relation::reads_from,"
   CAUGHT_BY "Contradictions.AreTheShortestWayToSayIt" FEW)
-mutant(NAME anti_dependencies_go_the_wrong_way TESTS clio_evidence_tests FILE checker/explain/inquiry.cpp
+mutant(NAME anti_dependencies_go_the_wrong_way TESTS clio_evidence_tests FILE checker/diagnose/inquiry.cpp
   FIND "between(Relation::anti_dependency, read.by, writer," REPLACE "between(Relation::anti_dependency, writer, read.by,"
   CAUGHT_BY "${transcript}")
-mutant(NAME one_way_to_match_reads_is_enough TESTS clio_evidence_tests FILE checker/explain/contradiction.cpp
+mutant(NAME one_way_to_match_reads_is_enough TESTS clio_evidence_tests FILE checker/diagnose/contradiction.cpp
   FIND "if (whatever_it_read) break;" REPLACE "break;"
   CAUGHT_BY "Contradictions.AreLookedForInEveryWayToMatchReadsWithWrites")
-mutant(NAME who_read_an_initial_value_missed_nothing TESTS clio_evidence_tests FILE checker/explain/inquiry.cpp
+mutant(NAME who_read_an_initial_value_missed_nothing TESTS clio_evidence_tests FILE checker/diagnose/inquiry.cpp
   FIND "if (read.source != Case::kInitial) continue;" REPLACE "continue;"
   CAUGHT_BY "${transcript}")
 
 # The name.
-mutant(NAME divergence_is_called_something_else TESTS clio_evidence_tests FILE checker/explain/anomaly.cpp
+mutant(NAME divergence_is_called_something_else TESTS clio_evidence_tests FILE checker/diagnose/anomaly.cpp
   FIND "if (crossed_on_one_key() || crossed_writers()) return Anomaly::divergence;" REPLACE "if (crossed_on_one_key()) return Anomaly::divergence;"
   CAUGHT_BY "${names}")
-mutant(NAME store_buffering_is_called_long_fork TESTS clio_evidence_tests FILE checker/explain/anomaly.cpp
+mutant(NAME store_buffering_is_called_long_fork TESTS clio_evidence_tests FILE checker/diagnose/anomaly.cpp
   FIND "? Anomaly::long_fork : Anomaly::store_buffering;" REPLACE "? Anomaly::store_buffering : Anomaly::long_fork;"
   CAUGHT_BY "${names}")
-mutant(NAME own_writes_are_missed_like_others TESTS clio_evidence_tests FILE checker/explain/anomaly.cpp
+mutant(NAME own_writes_are_missed_like_others TESTS clio_evidence_tests FILE checker/diagnose/anomaly.cpp
   FIND "return Anomaly::read_your_writes_violation;\n    const bool went_back" REPLACE "{}\n    const bool went_back"
   CAUGHT_BY "${names}")
 mutant(NAME aborted_reads_come_from_thin_air TESTS clio_evidence_tests FILE checker/explain/impossible_read.cpp
@@ -93,7 +93,7 @@ mutant(NAME a_missing_cycle_is_not_said TESTS clio_evidence_tests FILE checker/e
   CAUGHT_BY "Shrinking.WithoutAnyTimeKeepsTheCoreAndSaysSo")
 
 # Compare-and-sets with many sources.
-mutant(NAME every_cas_is_told_as_a_write TESTS clio_evidence_tests FILE checker/explain/ambiguous_cas.cpp
+mutant(NAME every_cas_is_told_as_a_write TESTS clio_evidence_tests FILE checker/minimise/ambiguous_cas.cpp
   FIND "if (!core_among(weaker.history, model, Removal(weaker.history, model, core).operations(), decide, budget)) return std::nullopt;"
   REPLACE "(void)core_among(weaker.history, model, core, decide, budget);"
   CAUGHT_BY "AmbiguousCas.KeepsItsSourcesIfTheViolationNeedsWhatItFound")
@@ -102,12 +102,12 @@ mutant(NAME inference_takes_two_keys_for_one FILE checker/inference.cpp TESTS cl
   CAUGHT_BY "Stages.*")
 
 # The likeliest story.
-mutant(NAME a_later_violation_is_told TESTS clio_evidence_tests FILE checker/explain/earliest_core.cpp
+mutant(NAME a_later_violation_is_told TESTS clio_evidence_tests FILE checker/minimise/earliest_core.cpp
   FIND "if (found.empty()) return core;" REPLACE "if (!core.empty()) return core;"
   CAUGHT_BY "LikeliestStory.IsOfTheFirstViolationInTimeOnAnyKey")
-mutant(NAME an_old_failed_write_is_blamed TESTS clio_evidence_tests FILE checker/explain/likeliest_sources.cpp
+mutant(NAME an_old_failed_write_is_blamed TESTS clio_evidence_tests FILE checker/minimise/likeliest_sources.cpp
   FIND "on_key.end(), between) ? kNoOp : latest;" REPLACE "on_key.begin(), between) ? kNoOp : latest;"
   CAUGHT_BY "LikeliestStory.IsADirtyReadIfTheLatestWriteOfTheValueHasJustFailed")
-mutant(NAME a_write_that_is_seen_later_is_lost TESTS clio_evidence_tests FILE checker/explain/suspect.cpp
+mutant(NAME a_write_that_is_seen_later_is_lost TESTS clio_evidence_tests FILE checker/diagnose/suspect.cpp
   FIND "if (!missed.empty() && around.fit_without(write))" REPLACE "if (!missed.empty())"
   CAUGHT_BY "LikeliestStory.IsALostWriteIfNoSingleWrongAnswerExplainsTheReads")

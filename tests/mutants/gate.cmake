@@ -14,12 +14,12 @@ mutant(NAME gate_passes_a_server_that_exits TESTS clio_gate_tests FILE src/testi
 mutant(NAME gate_passes_an_undecided_model TESTS clio_gate_tests FILE src/testing/gate/run.cpp
   FIND "if (!open.empty()) return find(" REPLACE "if (false) return find("
   CAUGHT_BY "GateRun.SaysTheWorstThatIsFound")
-mutant(NAME gate_passes_an_untested_promise TESTS clio_gate_tests FILE src/testing/gate/checks.cpp
+mutant(NAME gate_passes_an_untested_promise TESTS clio_gate_tests FILE src/testing/gate/results/checks.cpp
   FIND "why && !one_.canary" REPLACE "false"
   CAUGHT_BY "Coverage.ACaseThatMissesANeedIsNotJudged" FEW)
-mutant(NAME gate_excuses_a_case_of_quiet_runs TESTS clio_gate_tests FILE src/testing/gate/result.cpp
+mutant(NAME gate_excuses_a_case_of_quiet_runs TESTS clio_gate_tests FILE src/testing/gate/results/result.cpp
   FIND " || !has_served" REPLACE ""
   CAUGHT_BY "Coverage.QuietRunsPassOnlyBesideOneThatDidSomething")
-mutant(NAME gate_forgets_missing_answers TESTS clio_gate_tests FILE adapters/gaps.cpp
+mutant(NAME gate_forgets_missing_answers TESTS clio_gate_tests FILE adapters/lint/gaps.cpp
   FIND " && code != needs::kAllAnswers.code" REPLACE ""
   CAUGHT_BY "Coverage.AGapOfOneRunIsClosedByAnother")

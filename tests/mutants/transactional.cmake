@@ -66,7 +66,7 @@ mutant(NAME versions_of_early_reads_are_trusted TESTS clio_evidence_tests FILE c
   FIND "history_.response(read) <= history_.call(update.op)" REPLACE "history_.response(read) <= history_.call(update.op) && false"
   CAUGHT_BY "RealVersions.ACorrectStoreSatisfiesEveryModel")
 mutant(NAME versions_of_stale_reads_are_ignored TESTS clio_evidence_tests FILE checker/history/versions.cpp
-  FIND " && !misses_a_versioned_change(read, seen)" REPLACE ""
+  FIND " && !misses_a_versioned_change(read)" REPLACE ""
   CAUGHT_BY "RealVersions.AnUpdateThatChangesSomethingDoes")
 mutant(NAME versions_do_not_order_writes TESTS clio_oracle_tests FILE ${folder}/transactions.cpp
   FIND "if (history().header().version_order) spans_.emplace(*this);" REPLACE ""

@@ -69,7 +69,7 @@ TEST(VersionOrder, EnginesAgreeWithTheReference) {
   });
   EXPECT_GT(changed_by_versions[true], changed_by_versions[false] / 20);
   RecordProperty("doubted", std::to_string(doubted) + " of " + std::to_string(violations));
-  EXPECT_LT(50 * doubted, violations);
+  EXPECT_LT(25 * doubted, violations);  // random versions often look like a counter that restarts, which is never a violation
 }
 
 TEST(VersionOrder, ForbiddenReadsFromTheFutureAgreeWithTheReference) {

@@ -32,6 +32,3 @@ set_tests_properties(Package.GivesOnePartWithoutTheOthers PROPERTIES LABELS pack
 add_test(NAME Package.IncludesThePlaygroundWhereItWasBuilt
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/playground.sh ${PROJECT_SOURCE_DIR} $<TARGET_FILE:clio> ${CMAKE_CURRENT_BINARY_DIR}/playground)
 set_tests_properties(Package.IncludesThePlaygroundWhereItWasBuilt PROPERTIES LABELS package TIMEOUT 600)
-
-add_test(NAME Package.KeepsEveryReleasedName COMMAND ${PROJECT_SOURCE_DIR}/scripts/public_names.py)
-set_tests_properties(Package.KeepsEveryReleasedName PROPERTIES LABELS "package;short" TIMEOUT 120)

@@ -4,18 +4,18 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <clio/adapters/edn/lexer.hpp>
 #include <clio/adapters/format.hpp>
-#include <clio/adapters/formats/lecture/lecture.hpp>
-#include <clio/adapters/names/names.hpp>
 #include <clio/checker/check.hpp>
-#include <clio/checker/engines/engine.hpp>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
 #include <set>
 #include <sstream>
 
+#include "adapters/formats/lecture/lecture.hpp"
+#include "adapters/names/names.hpp"
+#include "base/edn/lexer.hpp"
+#include "checker/engines/engine.hpp"
 #include "tests/support/paths.hpp"
 
 using namespace clio;
@@ -96,7 +96,7 @@ TEST(HeaderExamples, AreAllHere) {
   std::set<std::string> here;
   for (const std::string& line : lines_of(clio::test::source_dir() + "/tests/package/header_examples_test.cpp")) here.insert(trimmed(line));
   std::size_t examples = 0;
-  for (const char* folder : {"/checker", "/adapters"}) {
+  for (const char* folder : {"/checker", "/base", "/adapters"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(clio::test::source_dir() + folder)) {
       if (!shown(entry.path())) continue;
       for (const std::string& line : lines_of(entry.path())) {

@@ -28,7 +28,8 @@ PERMITTED = (
     # These compile anywhere, and read /proc only for servers that Clio starts, which it refuses without Linux.
     "src/simulator/runtime/process_tree.cpp",
     "src/simulator/runtime/real_runtime.cpp",
-    "src/simulator/runtime/visit.cpp",
+    "src/simulator/runtime/debugger_stop.cpp",
+    "src/simulator/servers/node_images.cpp",
     "adapters/systems/postgres",
 )
 
@@ -41,14 +42,14 @@ def uses(text):
 
 class SourcesTest(unittest.TestCase):
     def test_only_permitted_files_need_linux(self):
-        files = [file for folder in ("checker", "adapters", "src") for file in sorted((ROOT / folder).rglob("*.[ch]pp"))]
+        files = [file for folder in ("checker", "base", "adapters", "src") for file in sorted((ROOT / folder).rglob("*.[ch]pp"))]
         self.assertGreater(len(files), 500)
         found = [f"{file.relative_to(ROOT)}:{number}: {line}" for file in files if not str(file.relative_to(ROOT)).startswith(PERMITTED)
                  for number, line in uses(file.read_text(encoding="utf-8"))]
         self.assertFalse(found, "\nuse checker/platform/platform.hpp for these:\n" + "\n".join(found))
 
     def test_linker_flags_are_in_one_file(self):
-        lists = [file for folder in ("checker", "adapters", "src") for file in (ROOT / folder).rglob("CMakeLists.txt")]
+        lists = [file for folder in ("checker", "base", "adapters", "src") for file in (ROOT / folder).rglob("CMakeLists.txt")]
         found = [str(file) for file in lists if re.search(r"-Wl,|LINKER:|\$ORIGIN", file.read_text(encoding="utf-8"))]
         self.assertFalse(found, "linker flags belong in cmake/platform.cmake")
 

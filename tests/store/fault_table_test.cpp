@@ -1,15 +1,15 @@
 // A row of the table of faults must be enough for lists, schedules, swarms and warnings. So these tests walk the rows.
 
-#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "src/simulator/run/same_past.hpp"
-#include "src/simulator/run/world.hpp"
 #include "src/simulator/servers/faults_without_effect.hpp"
 #include "src/simulator/servers/server_faults.hpp"
+#include "src/simulator/swarm/fault_profile.hpp"
+#include "src/simulator/swarm/same_past.hpp"
 #include "src/store/hand/step.hpp"
 #include "src/testing/record/scenario_file.hpp"
 #include "src/testing/record/settings.hpp"
@@ -62,11 +62,11 @@ TEST(FaultTable, GivesServersEachFaultInSchedulesSwarmsAndScenarios) {
     if (type.pace.every == nullptr && type.chance.ratio == nullptr) continue;
 
     bool is_drawn = false;
-    for (Scenario world = servers_under("swarm,scale=1s," + name); world.seed <= 100; ++world.seed) {
-      draw_world(world, {});
-      const bool is_of_all = type.pace.every != nullptr ? world.faults.*type.pace.every == scenario.faults.*type.pace.every
-                                                        : world.faults.*type.chance.ratio == scenario.faults.*type.chance.ratio;
-      const bool comes = type.pace.every != nullptr ? world.faults.*type.pace.every > 0 : world.faults.*type.chance.ratio > 0;
+    for (Scenario profile = servers_under("swarm,scale=1s," + name); profile.seed <= 100; ++profile.seed) {
+      draw_profile(profile, {});
+      const bool is_of_all = type.pace.every != nullptr ? profile.faults.*type.pace.every == scenario.faults.*type.pace.every
+                                                        : profile.faults.*type.chance.ratio == scenario.faults.*type.chance.ratio;
+      const bool comes = type.pace.every != nullptr ? profile.faults.*type.pace.every > 0 : profile.faults.*type.chance.ratio > 0;
       is_drawn = is_drawn || (comes && !is_of_all);
     }
     EXPECT_TRUE(is_drawn) << name;

@@ -5,7 +5,7 @@
 #include <tuple>
 #include <vector>
 
-#include "src/simulator/run/message_fault_log.hpp"
+#include "src/simulator/faults/message_fault_log.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/testing/search/scenario_edits.hpp"
 #include "src/testing/subjects/included_store.hpp"

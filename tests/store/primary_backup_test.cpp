@@ -9,7 +9,7 @@
 
 #include "src/store/protocols/primary_backup.hpp"
 #include "src/store/run/run.hpp"
-#include "src/simulator/run/random.hpp"
+#include "src/simulator/scenario/random.hpp"
 #include "tests/store/judged_runs.hpp"
 
 namespace clio::store {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 #include "src/store/run/run.hpp"
 #include "tests/store/toy_protocol.hpp"
 

@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "adapters/formats/csv/csv.hpp"
-#include "adapters/json/strict_json.hpp"
+#include "base/json/strict_json.hpp"
 
 namespace clio::test {
 

@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-#include "adapters/edn/lexer.hpp"
+#include "base/edn/lexer.hpp"
 
 namespace clio::test {
 

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 
 namespace clio::test {
 

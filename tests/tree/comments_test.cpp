@@ -16,9 +16,9 @@ namespace fs = std::filesystem;
 
 TEST(Comments, NameOnlyFilesThatExist) {
   const fs::path root = source_dir();
-  const std::regex named("(tests|checker|adapters|src|docs|scripts)(/[A-Za-z0-9_-]+)+\\.(cpp|hpp|md|sh|json|transcript)\\b");
+  const std::regex named("(tests|checker|base|adapters|src|docs|scripts)(/[A-Za-z0-9_-]+)+\\.(cpp|hpp|md|sh|json|transcript)\\b");
   std::size_t names = 0;
-  for (const char* folder : {"checker", "adapters", "src", "tests"}) {
+  for (const char* folder : {"checker", "base", "adapters", "src", "tests"}) {
     for (const fs::directory_entry& entry : fs::recursive_directory_iterator(root / folder)) {
       if (entry.path().extension() != ".cpp" && entry.path().extension() != ".hpp") continue;
       std::ifstream file(entry.path());

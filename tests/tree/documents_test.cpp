@@ -41,7 +41,7 @@ TEST(Documents, LinkToWhatIsThere) {
   for (const fs::directory_entry& entry : fs::directory_iterator(root)) {
     if (entry.path().extension() == ".md") documents.push_back(entry.path());
   }
-  for (const char* folder : {"docs", "checker", "adapters", "src", "deprecated", "histories", "recipes", "tests"}) {
+  for (const char* folder : {"docs", "checker", "base", "adapters", "src", "histories", "recipes", "tests"}) {
     for (const fs::directory_entry& entry : fs::recursive_directory_iterator(root / folder)) {
       if (entry.path().extension() == ".md") documents.push_back(entry.path());
     }

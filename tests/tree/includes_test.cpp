@@ -4,9 +4,11 @@
 
 #include <filesystem>
 #include <fstream>
+#include <iterator>
 #include <map>
 #include <regex>
 #include <set>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -19,67 +21,92 @@ namespace fs = std::filesystem;
 using Folders = std::set<std::string>;
 
 /// Each folder names those that it includes directly. They stand above it, so there is no cycle.
-const std::vector<std::pair<std::string, Folders>> kLayers{
-    {"checker", {}},
-    {"adapters", {"checker"}},
-    {"text", {"checker"}},
-    {"json", {"checker", "adapters", "text"}},
-    {"launcher", {}},
+const std::vector<std::pair<std::string, std::string>> kTable{
+    {"checker", ""},
+    {"base", "checker"},
+    {"adapters", "checker base"},
+    {"text", "checker base"},
+    {"json", "checker base adapters text"},
+    {"launcher", ""},
     // Judging.
-    {"verify", {"checker"}},
-    {"certificate", {"checker", "verify"}},
-    {"judgement", {"checker", "adapters", "text"}},
-    {"draw", {"checker", "adapters", "text", "judgement"}},
-    {"report", {"checker", "adapters", "text", "judgement", "draw"}},
-    {"watch", {"checker", "adapters", "judgement"}},
-    {"jepsen", {"checker", "adapters", "text", "judgement"}},
+    {"verify", "checker"},
+    {"certificate", "checker verify"},
+    {"migrations", "checker adapters text verify certificate"},
+    {"judgement", "checker base adapters text migrations"},
+    {"draw", "checker adapters text judgement"},
+    {"report", "checker base adapters text migrations judgement draw"},
+    {"watch", "checker base adapters migrations judgement"},
+    {"jepsen", "checker base adapters text judgement"},
     // Running.
-    {"tracer", {}},
-    {"run", {"checker", "adapters", "text"}},
-    {"store", {"checker", "run"}},
-    {"runtime", {"checker", "adapters", "text", "run", "tracer"}},
-    {"api", {"checker", "adapters", "text", "json", "run", "runtime"}},
-    {"clients", {"checker", "adapters", "text", "run", "runtime"}},
-    {"images", {"adapters", "text", "tracer", "runtime"}},
-    {"compose", {"checker", "adapters", "text", "json", "run", "runtime"}},
-    {"servers", {"checker", "adapters", "text", "json", "api", "tracer", "run", "runtime", "clients", "images", "compose"}},
-    {"record", {"checker", "adapters", "text", "json", "run", "runtime", "servers", "store"}},
-    {"maelstrom", {"checker", "adapters", "text", "json", "judgement", "report", "jepsen", "tracer", "run", "runtime"}},
-    {"search", {"checker", "adapters", "text", "run"}},
-    {"subjects", {"checker", "adapters", "text", "run", "runtime", "servers", "store", "record", "maelstrom", "search"}},
-    {"compare", {"checker", "adapters", "text", "judgement", "runtime", "servers", "store", "record", "search", "subjects"}},
+    {"tracer", ""},
+    {"scenario", "checker text"},
+    {"faults", "scenario"},
+    {"swarm", "checker scenario faults"},
+    {"run", "checker base adapters text scenario faults swarm"},
+    {"store", "checker scenario faults swarm run"},
+    {"runtime", "checker base text scenario faults swarm run tracer"},
+    {"api", "checker base text json run runtime"},
+    {"clients", "checker base adapters text scenario run runtime"},
+    {"images", "base text tracer runtime"},
+    {"compose", "checker base text json scenario runtime"},
+    {"servers", "checker base adapters text json api tracer scenario faults swarm run runtime clients images compose"},
+    {"record", "checker base adapters text json api scenario faults swarm run runtime servers store"},
+    {"maelstrom", "checker base adapters text json judgement report jepsen tracer scenario faults swarm run runtime"},
+    {"search", "checker base adapters text scenario swarm run"},
+    {"subjects", "checker base adapters text scenario swarm runtime servers store record maelstrom search"},
+    {"compare", "checker base text judgement runtime servers store record search subjects"},
+    {"saved_runs", "checker base adapters text migrations judgement report scenario run runtime record search subjects"},
     {"gate",
-     {"checker", "adapters", "text", "json", "api", "judgement", "draw", "report", "jepsen", "run", "runtime", "servers", "store", "record",
-      "maelstrom", "search", "subjects", "compose"}},
+     "checker base adapters text json migrations api judgement draw report jepsen scenario run runtime servers store record maelstrom "
+     "search subjects compose saved_runs"},
     // Programs and libraries.
-    {"c_api", {"checker", "adapters", "judgement", "report"}},
-    {"playground", {"checker", "adapters", "text", "json", "judgement", "report", "run", "store", "record"}},
-    {"cli", {"checker", "adapters", "text",    "verify",  "certificate", "judgement", "draw",   "report",   "watch",   "jepsen", "run",
-             "store",   "runtime",  "clients", "servers", "record",      "maelstrom", "search", "subjects", "compare", "gate",   "api"}}};
+    {"c_api", "checker base adapters judgement report"},
+    {"playground", "checker base adapters text json judgement report scenario store record"},
+    {"cli",
+     "checker base adapters text migrations verify certificate judgement draw report watch jepsen scenario swarm run store runtime clients "
+     "servers record maelstrom search subjects compare saved_runs gate api"},
+};
+
+const std::vector<std::pair<std::string, Folders>> kLayers = [] {
+  std::vector<std::pair<std::string, Folders>> layers;
+  for (const auto& [folder, allowed] : kTable) {
+    std::istringstream words(allowed);
+    layers.emplace_back(folder, Folders(std::istream_iterator<std::string>(words), {}));
+  }
+  return layers;
+}();
 
 /// "checker" for checker/check.hpp, and "gate" for src/testing/gate/gate.hpp.
 std::string folder_of(const fs::path& file) {
   const std::vector<std::string> names(file.begin(), file.end());
-  return names[names[0] != "src" ? 0 : names[1] == "store" ? 1 : 2];
+  return names[names[0] != "src" ? 0 : names[1] == "store" || names[1] == "migrations" ? 1 : 2];
+}
+
+/// Returns each source file of the product with each of the project's headers that it includes.
+std::vector<std::pair<fs::path, fs::path>> inclusions() {
+  const fs::path root = source_dir();
+  const std::regex include(R"(#\s*include\s*["<]((checker|base|adapters|src|tests|\.\.)/[^">]+))");
+  std::vector<std::pair<fs::path, fs::path>> found;
+  for (const char* top : {"checker", "base", "adapters", "src"}) {
+    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(root / top)) {
+      if (entry.path().extension() != ".cpp" && entry.path().extension() != ".hpp") continue;
+      std::ifstream text(entry.path());
+      std::smatch match;
+      for (std::string line; std::getline(text, line);) {
+        if (line.starts_with('#') && std::regex_search(line, match, include))
+          found.emplace_back(entry.path().lexically_relative(root), match.str(1));
+      }
+    }
+  }
+  return found;
 }
 
 /// For each folder and each other one that it includes, a file that does.
 std::map<std::string, std::map<std::string, std::string>> includes() {
-  const fs::path root = source_dir();
-  const std::regex include(R"(#\s*include\s*["<]((checker|adapters|src|tests|deprecated|\.\.)/[^">]+))");
   std::map<std::string, std::map<std::string, std::string>> found;
-  for (const char* top : {"checker", "adapters", "src"}) {
-    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(root / top)) {
-      if (entry.path().extension() != ".cpp" && entry.path().extension() != ".hpp") continue;
-      const fs::path file = entry.path().lexically_relative(root);
-      auto& included = found[folder_of(file)];
-      std::ifstream text(entry.path());
-      std::smatch match;
-      for (std::string line; std::getline(text, line);) {
-        if (line.starts_with('#') && std::regex_search(line, match, include) && folder_of(match.str(1)) != folder_of(file))
-          included[folder_of(match.str(1))] = file.string();
-      }
-    }
+  for (const auto& [file, header] : inclusions()) {
+    auto& included = found[folder_of(file)];
+    if (folder_of(header) != folder_of(file)) included[folder_of(header)] = file.string();
   }
   return found;
 }
@@ -94,7 +121,8 @@ TEST(Includes, FormNoCycle) {
 
 TEST(Includes, AreExactlyThoseThatTheTableAllows) {
   auto found = includes();
-  EXPECT_EQ(found.size(), kLayers.size()) << "each folder needs a row";
+  const std::map<std::string, Folders> rows(kLayers.begin(), kLayers.end());
+  for (const auto& [folder, included] : found) EXPECT_TRUE(rows.contains(folder)) << folder << " needs a row";
   for (const auto& [folder, allowed] : kLayers) {
     for (const auto& [other, file] : found[folder]) EXPECT_TRUE(allowed.contains(other)) << file << " includes a header of " << other;
     for (const std::string& other : allowed) EXPECT_TRUE(found[folder].contains(other)) << folder << " no longer needs " << other;
@@ -116,9 +144,29 @@ TEST(Includes, PointOneWayBetweenTheParts) {
   }
   for (const auto& [folder, others] : kLayers) {
     for (const std::string& other : others) {
-      if (other == "checker" || other == "adapters" || part_of.at(folder) == part_of.at(other)) continue;
+      if (!part_of.contains(folder) || !part_of.contains(other) || part_of.at(folder) == part_of.at(other)) continue;
       EXPECT_TRUE(parts.at(part_of.at(folder)).contains(part_of.at(other))) << folder << " includes " << other;
     }
+  }
+}
+
+TEST(Includes, OfMigrationsAreInReadersOnly) {
+  std::set<std::string> found;
+  for (const auto& [file, header] : inclusions()) {
+    if (folder_of(header) == "migrations" && folder_of(file) != "migrations") found.insert(file.string());
+  }
+  const std::set<std::string> readers{"src/analysis/judgement/merged_shards.cpp", "src/analysis/report/html/trace.cpp",
+                                      "src/analysis/watch/checkpoint.cpp",        "src/apps/cli/check/verify_command.cpp",
+                                      "src/testing/gate/results/result_json.cpp", "src/testing/gate/results/shard.cpp",
+                                      "src/testing/saved_runs/saved_run.cpp"};
+  EXPECT_EQ(found, readers);
+}
+
+TEST(Includes, OfTheDispatcherAreNotInItsParts) {
+  for (const auto& [file, header] : inclusions()) {
+    const std::set<fs::path> callers{"checker", "checker/outcomes", "checker/views"};
+    const bool is_part = folder_of(file) == "checker" && !callers.contains(file.parent_path());
+    EXPECT_FALSE(is_part && header == "checker/check.hpp") << file;
   }
 }
 

@@ -201,7 +201,7 @@ Tally under_swarm(std::string_view promise, const std::string& options = "") {
   store.prepare({});
   Tallies tallies;
   for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
-    const store::RunConfig config = store.worlds().of_seed(seed).of_store();
+    const store::RunConfig config = store.profiles().of_seed(seed).of_store();
     if (const std::optional<Execution> execution = execution_of(config))
       judge(config, *execution, Workload::unique_values, std::span(&promise, 1), tallies);
   }

@@ -4,7 +4,8 @@
 
 #include "adapters/formats/awdit/awdit.hpp"
 #include "adapters/formats/some_operation.hpp"
-#include "adapters/text/line_cursor.hpp"
+#include "adapters/load/lines.hpp"
+#include "base/text/line_cursor.hpp"
 
 namespace clio {
 namespace {

@@ -8,8 +8,8 @@
 #include <set>
 #include <utility>
 
-#include "adapters/text/line_cursor.hpp"
-#include "adapters/text/plain_text.hpp"
+#include "base/text/line_cursor.hpp"
+#include "base/text/plain_text.hpp"
 
 namespace clio {
 namespace {
@@ -136,7 +136,7 @@ class AxeReader {
     }
     if (!errors_.empty()) return Unexpected(std::move(errors_));
     add_finals();
-    if (timed_) builder_.header().notes.emplace_back("times were ignored: the format makes them optional, and threads may not share a clock");
+    if (timed_) add_reader_note(builder_.header(), "times were ignored: the format makes them optional, and threads may not share a clock");
     return std::move(builder_).build(options_.errors_max);
   }
 

@@ -169,9 +169,9 @@ ValueId CobraReader::value_of(const Logged& logged) {
 
 HistoryOrErrors CobraReader::finish() {
   look_at_beginnings();
-  if (timed_) builder_.header().notes.emplace_back("times were ignored: the log records when a transaction requested its commit, not when it committed");
+  if (timed_) add_reader_note(builder_.header(), "times were ignored: the log records when a transaction requested its commit, not when it committed");
   if (collectors_ > 0) {
-    builder_.header().notes.push_back(std::to_string(collectors_) + (collectors_ == 1 ? " read was" : " reads were") + " skipped: the value read was written by Cobra's own garbage collector");
+    add_reader_note(builder_.header(), std::to_string(collectors_) + (collectors_ == 1 ? " read was" : " reads were") + " skipped: the value read was written by Cobra's own garbage collector");
   }
   builder_.reserve(logged_.size());
   std::vector<Operation> rows;

@@ -15,10 +15,10 @@
 #include "adapters/formats/columnar/columnar.hpp"
 #include "adapters/formats/columnar/layout.hpp"
 #include "adapters/formats/columnar/values.hpp"
-#include "adapters/json/strict_json.hpp"
+#include "base/json/strict_json.hpp"
 #include "adapters/formats/native/native_header.hpp"
-#include "adapters/text/utf8.hpp"
-#include "adapters/version_text.hpp"
+#include "base/text/utf8.hpp"
+#include "adapters/versions/version_text.hpp"
 
 namespace clio {
 namespace {
@@ -150,8 +150,10 @@ class ColumnarReader {
     }
     std::vector<std::int64_t> versions;
     for (const std::int64_t rank : columns_.version.all()) {
-      const bool is_absent = rank == HistoryColumns::kNoVersion;
-      versions.push_back(is_absent ? rank : read_version(version_text(stored, rank), builder_.header()).value_or(HistoryColumns::kNoVersion));
+      Operation row;
+      if (rank != HistoryColumns::kNoVersion) read_version(version_text(stored, rank), row, builder_);
+      if (row.raw_version != 0) builder_.set_raw_version(id_at<OpId>(versions.size()), row.raw_version);
+      versions.push_back(row.version.value_or(HistoryColumns::kNoVersion));
     }
     columns_.version = std::move(versions);
     return true;

@@ -10,7 +10,7 @@
 #include <cstring>
 
 #include "adapters/formats/columnar/columnar.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio::columnar {
 namespace {

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <cstring>
 
-#include "adapters/text/blanks.hpp"
+#include "base/text/blanks.hpp"
 
 namespace clio::csv {
 namespace {

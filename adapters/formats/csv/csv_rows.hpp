@@ -24,13 +24,6 @@ class Rows {
   /// Reads the next row into `cells`, whose texts stay until the next call; false at the end, and where the row is wrong: then `fault` says
   /// how.
   bool next(std::vector<RowCell>& cells);
-  [[deprecated("pass RowCells")]] bool next(std::vector<std::string>& texts) {
-    std::vector<RowCell> cells;
-    const bool found = next(cells);
-    texts.clear();
-    for (const RowCell& cell : cells) texts.emplace_back(cell.text);
-    return found;
-  }
   /// 1-based, of the row's first line.
   [[nodiscard]] std::size_t line() const { return line_; }
   [[nodiscard]] const std::string& fault() const { return fault_; }

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "adapters/input/input_text.hpp"
-#include "adapters/json/strict_json.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/files/input_text.hpp"
+#include "base/json/strict_json.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio {
 

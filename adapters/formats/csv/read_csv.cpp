@@ -13,9 +13,9 @@
 #include "adapters/formats/csv/csv_rows.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/table/table.hpp"
-#include "adapters/text/digits.hpp"
-#include "adapters/text/encoding.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/digits.hpp"
+#include "base/text/encoding.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "adapters/formats/csv/csv.hpp"
 #include "adapters/formats/csv/csv_rows.hpp"
-#include "adapters/text/plain_text.hpp"
+#include "base/text/plain_text.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio {

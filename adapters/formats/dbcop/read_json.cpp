@@ -2,12 +2,12 @@
 // Tested by tests/adapters/dbcop_test.cpp, malformed_test.cpp and tests/fuzz/.
 #include <vector>
 
-#include "adapters/edn/lexer.hpp"
+#include "base/edn/lexer.hpp"
 #include "adapters/formats/dbcop/dbcop.hpp"
 #include "adapters/formats/dbcop/version_zero.hpp"
 #include "adapters/formats/some_operation.hpp"
-#include "adapters/json/json_cursor.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/json/json_cursor.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio {
 namespace {

@@ -6,7 +6,8 @@
 #include "adapters/formats/dbcop/dbcop.hpp"
 #include "adapters/formats/dbcop/version_zero.hpp"
 #include "adapters/formats/some_operation.hpp"
-#include "adapters/text/line_cursor.hpp"
+#include "adapters/load/lines.hpp"
+#include "base/text/line_cursor.hpp"
 
 namespace clio {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "adapters/formats/dbcop/dbcop.hpp"
 #include "adapters/formats/final_marks.hpp"
-#include "adapters/text/integers.hpp"
-#include "adapters/text/plain_text.hpp"
+#include "base/text/integers.hpp"
+#include "base/text/plain_text.hpp"
 
 namespace clio {
 namespace {

@@ -4,8 +4,8 @@
 #include <string_view>
 #include <vector>
 
-#include "adapters/edn/lexer.hpp"
 #include "adapters/format.hpp"
+#include "base/edn/lexer.hpp"
 
 namespace clio::elle {
 

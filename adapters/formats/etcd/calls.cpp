@@ -17,7 +17,7 @@
 #include <utility>
 
 #include "adapters/formats/etcd/revisions.hpp"
-#include "adapters/lint_tally.hpp"
+#include "adapters/lint/lint_tally.hpp"
 #include "adapters/objects/call_rows.hpp"
 #include "adapters/objects/shipped.hpp"
 
@@ -57,8 +57,7 @@ bool is_harmless(const Request& request) {
 
 class CallMaker {
  public:
-  CallMaker(std::span<const Request> requests, const std::shared_ptr<const UserObject>& object, std::vector<std::string> notes,
-            const std::vector<Warning>& coded_notes)
+  CallMaker(std::span<const Request> requests, const std::shared_ptr<const UserObject>& object, std::vector<Warning> notes)
       : requests_(requests),
         revisions_(requests),
         calls_(object),
@@ -69,12 +68,11 @@ class CallMaker {
     builder_.header().user = object;
     builder_.header().time_unit.exponent = -9;  // Go's time.Duration
     builder_.header().notes = std::move(notes);
-    for (const Warning& note : coded_notes) add_note(builder_.header(), note);
     builder_.set_timed(true);
     if (mvcc_) return;
-    builder_.header().notes.push_back("the object " + object->name() +
-                                      " has no snapshot operation, so Clio ignores versions, compactions, keys-only results and "
-                                      "the results of reads at old revisions; the object etcd-mvcc checks them");
+    add_reader_note(builder_.header(), "the object " + object->name() +
+                                           " has no snapshot operation, so Clio ignores versions, compactions, keys-only results and "
+                                           "the results of reads at old revisions; the object etcd-mvcc checks them");
   }
 
   HistoryOrErrors build() && {
@@ -84,8 +82,9 @@ class CallMaker {
     if (mvcc_) add_snapshots();
     if (error_) return Unexpected(std::vector{*error_});
     if (without_effect_ > 0) {
-      builder_.header().notes.push_back(counted(without_effect_, "request without a response is", "requests without a response are") +
-                                        " skipped, because " + (without_effect_ == 1 ? "it" : "they") + " cannot have affected any result");
+      add_reader_note(builder_.header(), counted(without_effect_, "request without a response is", "requests without a response are") +
+                                             " skipped, because " + (without_effect_ == 1 ? "it" : "they") +
+                                             " cannot have affected any result");
     }
     return std::move(builder_).build();
   }
@@ -257,10 +256,9 @@ class CallMaker {
 
 }  // namespace
 
-HistoryOrErrors history_of(std::span<const Request> requests, const std::shared_ptr<const UserObject>& chosen,
-                           std::vector<std::string> notes, const std::vector<Warning>& coded_notes) {
+HistoryOrErrors history_of(std::span<const Request> requests, const std::shared_ptr<const UserObject>& chosen, std::vector<Warning> notes) {
   const bool shipped = !chosen || chosen == shipped_object("etcd");
-  return CallMaker(requests, shipped ? shipped_object("etcd-mvcc") : chosen, std::move(notes), coded_notes).build();
+  return CallMaker(requests, shipped ? shipped_object("etcd-mvcc") : chosen, std::move(notes)).build();
 }
 
 }  // namespace clio::etcd

@@ -14,6 +14,6 @@ namespace clio::etcd {
 /// Clio's `etcd` object, the history uses Clio's `etcd-mvcc` object instead. Versions, compactions and reads at old revisions are checked
 /// only if the object defines an operation named `snapshot`. Otherwise they are omitted, with a note.
 [[nodiscard]] HistoryOrErrors history_of(std::span<const Request> requests, const std::shared_ptr<const UserObject>& chosen,
-                                         std::vector<std::string> notes, const std::vector<Warning>& coded_notes = {});
+                                         std::vector<Warning> notes);
 
 }  // namespace clio::etcd

@@ -8,8 +8,8 @@
 
 #include "adapters/formats/etcd/calls.hpp"
 #include "adapters/formats/etcd/report_text.hpp"
-#include "adapters/input/files.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/files/files.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {
@@ -25,16 +25,18 @@ std::string some_of(const std::vector<std::string>& names) {
   return listed(shown);
 }
 
-std::vector<std::string> notes_on_members(const Report& report) {
+std::vector<Warning> notes_on_members(const Report& report) {
   if (report.unknown_members.empty()) return {};
-  return {"ignored these unknown fields, which are all empty: " + some_of({report.unknown_members.begin(), report.unknown_members.end()})};
+  const std::string names = some_of({report.unknown_members.begin(), report.unknown_members.end()});
+  return {{std::string(kReaderNote), "ignored these unknown fields, which are all empty: " + names}};
 }
 
 /// Names the clients' files that were not read, and the servers' data.
-void add_notes_on_folder(const std::string& folder, std::span<const SessionFile> read, std::vector<std::string>& notes) {
+void add_notes_on_folder(const std::string& folder, std::span<const SessionFile> read, std::vector<Warning>& notes) {
+  const auto note = [&](std::string text) { notes.push_back({std::string(kReaderNote), std::move(text)}); };
   const Result<std::vector<std::string>, InputError> files = files_at(folder, {.wanted = [](std::string_view) { return true; }});
   if (!files) {
-    notes.push_back("watches and other files of the report are skipped: " + files.error().message);
+    note("watches and other files of the report are skipped: " + files.error().message);
     return;
   }
   std::vector<std::string> watches;
@@ -51,9 +53,9 @@ void add_notes_on_folder(const std::string& folder, std::span<const SessionFile>
       others.push_back(name);
     }
   }
-  if (!watches.empty()) notes.push_back("watches are not checked; skipped: " + some_of(watches));
-  if (!others.empty()) notes.push_back("skipped client files with unrecognised names: " + some_of(others));
-  if (servers) notes.emplace_back("the servers' data is ignored; Clio checks only what the clients saw");
+  if (!watches.empty()) note("watches are not checked; skipped: " + some_of(watches));
+  if (!others.empty()) note("skipped client files with unrecognised names: " + some_of(others));
+  if (servers) note("the servers' data is ignored; Clio checks only what the clients saw");
 }
 
 }  // namespace
@@ -62,16 +64,16 @@ void add_notes_on_folder(const std::string& folder, std::span<const SessionFile>
 HistoryOrErrors read_etcd(std::string_view text, const ReadOptions& options) {
   etcd::Report report;
   if (std::optional<InputError> error = etcd::read_requests(text, report)) return Unexpected(std::vector{*std::move(error)});
-  std::vector<Warning> coded_notes;
+  std::vector<Warning> notes = etcd::notes_on_members(report);
   // A client goes on under a new id after an unanswered request, so one client's requests are known by not overlapping.
   const auto overlap = [](const etcd::Request& a, const etcd::Request& b) { return b.call < a.response && a.client != b.client; };
   if (!report.requests.empty() && std::adjacent_find(report.requests.begin(), report.requests.end(), overlap) == report.requests.end()) {
-    coded_notes.push_back({"one-client",
-                           "this file may contain only one client's requests; if other clients ran at the same time, pass the whole report "
-                           "directory, which contains the requests of all clients",
-                           "this file may cover only one client; to check all clients, pass the report's directory"});
+    notes.push_back({"one-client",
+                     "this file may contain only one client's requests; if other clients ran at the same time, pass the whole report "
+                     "directory, which contains the requests of all clients",
+                     "this file may cover only one client; to check all clients, pass the report's directory"});
   }
-  return etcd::history_of(report.requests, options.object, etcd::notes_on_members(report), coded_notes);
+  return etcd::history_of(report.requests, options.object, std::move(notes));
 }
 
 HistoryOrErrors read_etcd_folder(std::span<const SessionFile> files, const ReadOptions& options) {
@@ -81,7 +83,7 @@ HistoryOrErrors read_etcd_folder(std::span<const SessionFile> files, const ReadO
       return Unexpected(std::vector<InputError>{{error->line, file.name + ": " + error->message}});
     }
   }
-  std::vector<std::string> notes = etcd::notes_on_members(report);
+  std::vector<Warning> notes = etcd::notes_on_members(report);
   if (!options.file.empty()) etcd::add_notes_on_folder(options.file, files, notes);
   return etcd::history_of(report.requests, options.object, std::move(notes));
 }

@@ -7,8 +7,8 @@
 #include <stdexcept>
 #include <utility>
 
-#include "adapters/json/strict_json.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/json/strict_json.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio::etcd {
 namespace {

@@ -87,11 +87,10 @@ std::string IntervalObject::take_name(LineCursor& cursor) {
     if (*type != Type::rmw) builder_.header().initial = Value();
     if (*type == Type::set) {
       builder_.header().initial = false;
-      builder_.header().notes.emplace_back("the set was read as registers, one for each element: true if the element is in the set");
+      add_reader_note(builder_.header(), "the set was read as registers, one for each element: true if the element is in the set");
     }
     if (*type == Type::semaphore) {
-      builder_.header().notes.emplace_back(
-          "the semaphore was read as a queue of its permits: INCR enqueues a permit, and DECR dequeues one");
+      add_reader_note(builder_.header(), "the semaphore was read as a queue of its permits: INCR enqueues a permit, and DECR dequeues one");
     }
     return {};
   }
@@ -223,9 +222,9 @@ void put_ends_before_starts(std::vector<Operation>& rows, Header& header) {
                                   [&](const Operation& row) { return std::binary_search(starts.begin(), starts.end(), row.response); });
   if (meets == rows.end()) return;
   const Time shared = meets->response;
-  header.notes.push_back("times were tripled to break ties, so that one operation ends before the next starts: the file's time " +
-                         std::to_string(shared) + " becomes " + std::to_string(3 * shared) + " as an end time and " +
-                         std::to_string(3 * shared + 2) + " as a start time");
+  add_reader_note(header, "times were tripled to break ties, so that one operation ends before the next starts: the file's time " +
+                              std::to_string(shared) + " becomes " + std::to_string(3 * shared) + " as an end time and " +
+                              std::to_string(3 * shared + 2) + " as a start time");
   for (Operation& row : rows) {
     const bool at_once = row.call == row.response;
     row.call = 3 * row.call + (at_once ? 1 : 2);

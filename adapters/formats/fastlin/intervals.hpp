@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "adapters/text/line_cursor.hpp"
+#include "base/text/line_cursor.hpp"
 #include "checker/history/history.hpp"
 
 namespace clio {

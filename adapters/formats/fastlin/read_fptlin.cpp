@@ -5,6 +5,7 @@
 #include "adapters/formats/fastlin/fastlin.hpp"
 #include "adapters/formats/fastlin/intervals.hpp"
 #include "adapters/formats/some_operation.hpp"
+#include "adapters/load/lines.hpp"
 
 namespace clio {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "adapters/edn/lexer.hpp"
+#include "base/edn/lexer.hpp"
 
 namespace clio::jepsen {
 

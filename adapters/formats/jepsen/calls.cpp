@@ -94,7 +94,7 @@ class CallReader {
       row.final = recorded.final && options_.object->only_reads(calls_.back().operation);
       if (recorded.final && !row.final) unmarked = calls_.back().operation;
     }
-    if (!unmarked.empty()) header.notes.push_back("final marks were ignored: " + not_a_read(*options_.object, unmarked));
+    if (!unmarked.empty()) add_reader_note(header, "final marks were ignored: " + not_a_read(*options_.object, unmarked));
     if (values_hold_keys()) std::for_each(calls_.begin(), calls_.end(), split_key);
     for (std::size_t i = 0; i < calls_.size(); ++i) {
       if (split_cas(calls_[i])) answer_cas(log.operations[i], rows_[i], calls_[i]);

@@ -2,10 +2,10 @@
 
 #include <string_view>
 
-#include "adapters/edn/lexer.hpp"
 #include "adapters/format.hpp"
 #include "adapters/formats/jepsen/dialect.hpp"
 #include "adapters/formats/jepsen/log.hpp"
+#include "base/edn/lexer.hpp"
 
 namespace clio::jepsen {
 

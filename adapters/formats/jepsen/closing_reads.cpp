@@ -12,7 +12,7 @@
 #include <tuple>
 #include <vector>
 
-#include "adapters/lint_tally.hpp"
+#include "adapters/lint/lint_tally.hpp"
 #include "checker/history/duration.hpp"
 
 namespace clio::jepsen {
@@ -111,7 +111,7 @@ void mark_closing_reads(Log& log, const Form& form, std::string_view text, edn::
   ClosingReads closing(log, form, text, lexer);
   std::string note = closing.after_a_pause(header.time_unit);
   if (note.empty() && form.object == Object::set) note = closing.after_all_adds();
-  if (!note.empty()) header.notes.push_back(std::move(note));
+  if (!note.empty()) add_reader_note(header, std::move(note));
 }
 
 bool may_seem_to_close(const History& history) {

@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "adapters/edn/lexer.hpp"
+#include "base/edn/lexer.hpp"
 #include "adapters/format.hpp"
 
 namespace clio::jepsen {

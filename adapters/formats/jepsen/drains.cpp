@@ -76,10 +76,10 @@ void note_lost(Log& log, const Recorded& drain, bool stack) {
       taken += recorded.outcome != Outcome::fail ? 1 : 0;
   }
   if (put <= taken) return;
-  log.notes.push_back("at least " + std::to_string(put - taken) + (put - taken == 1 ? " element was" : " elements were") +
-                      " added before the drain in line " + std::to_string(drain.line) +
-                      " and never removed. If the drain emptied the object, this is data loss, which " +
-                      (stack ? "no model" : "the model 'eventual'") + " checks for");
+  add_reader_note(log, "at least " + std::to_string(put - taken) + (put - taken == 1 ? " element was" : " elements were") +
+                           " added before the drain in line " + std::to_string(drain.line) +
+                           " and never removed. If the drain emptied the object, this is data loss, which " +
+                           (stack ? "no model" : "the model 'eventual'") + " checks for");
 }
 
 }  // namespace
@@ -151,13 +151,13 @@ void expand_drains(Log& log, std::string_view text, Lexer& lexer) {
       one.process = static_cast<std::int64_t>(log.names.size());
       log.names.push_back("drain in line " + std::to_string(drain->line) + ", perhaps " + std::to_string(i + 1));
     }
-    log.notes.push_back("the drain in line " + std::to_string(drain->line) +
-                        " did not complete successfully: it may have removed any of the " + std::to_string(put - taken) +
-                        " elements that no other operation removed");
+    add_reader_note(log, "the drain in line " + std::to_string(drain->line) +
+                             " did not complete successfully: it may have removed any of the " + std::to_string(put - taken) +
+                             " elements that no other operation removed");
   }
   if (beside != 0)
-    log.notes.push_back("other operations completed while " + std::to_string(beside) + (beside == 1 ? " drain" : " drains") +
-                        " ran, so the order of the drained elements is ignored");
+    add_reader_note(log, "other operations completed while " + std::to_string(beside) + (beside == 1 ? " drain" : " drains") +
+                             " ran, so the order of the drained elements is ignored");
   std::optional<Recorded> last;
   for (const Recorded& recorded : log.operations) {
     if (is_drain(recorded) && recorded.outcome == Outcome::ok && recorded.called) last = recorded;

@@ -2,8 +2,8 @@
 
 #include <string_view>
 
-#include "adapters/edn/lexer.hpp"
 #include "adapters/formats/jepsen/log.hpp"
+#include "base/edn/lexer.hpp"
 
 namespace clio::jepsen {
 

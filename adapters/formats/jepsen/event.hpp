@@ -32,8 +32,6 @@ enum class Function : std::uint8_t {
   transfer,
   broadcast,
   call,  ///< an operation of a user-defined object that is not listed above
-  get [[deprecated("use read")]] = read,
-  put [[deprecated("use write")]] = write,
 };
 
 [[nodiscard]] Function function_named(std::string_view name);

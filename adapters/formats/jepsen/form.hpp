@@ -3,9 +3,9 @@
 #include <optional>
 #include <string_view>
 
-#include "adapters/edn/lexer.hpp"
 #include "adapters/formats/jepsen/dialect.hpp"
 #include "adapters/formats/jepsen/log.hpp"
+#include "base/edn/lexer.hpp"
 
 namespace clio::jepsen {
 

@@ -31,8 +31,8 @@
 #include "adapters/objects/shipped.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
-#include "adapters/text/refused.hpp"
-#include "adapters/version_text.hpp"
+#include "adapters/load/refused.hpp"
+#include "adapters/versions/version_text.hpp"
 #include "checker/kafka/kafka.hpp"
 
 namespace clio {
@@ -74,7 +74,7 @@ class HistoryReader {
   bool amount(const Recorded& recorded, Operation& row);
   bool answer(const Recorded& recorded, Operation& row);
   void settle_failure(const Recorded& recorded, Operation& row);
-  std::optional<std::int64_t> version_at(std::uint32_t position);
+  void read_version_at(std::uint32_t position, Operation& row);
   void take_version(const Recorded& recorded, Operation& row);
   /// Numbers are Maelstrom's codes in its files only.
   [[nodiscard]] jepsen::Error error_of(const Recorded& recorded) const {
@@ -138,7 +138,7 @@ HistoryOrErrors HistoryReader::read(jepsen::Log log) {
     if (learns_) {
       if (form_.versioned) jepsen::settle_versions(rows_, builder_);
       else if (const std::size_t settled = jepsen::settle_open_writes(rows_, builder_); settled != 0) {
-        builder_.header().notes.push_back(std::to_string(settled) + (settled == 1 ? " write was" : " writes were") +
+        add_reader_note(builder_.header(), std::to_string(settled) + (settled == 1 ? " write was" : " writes were") +
                                           " invoked without a value and got no response, so the written value is unknown. If a read returns a value with no known writer, Clio assumes that such a write stored it");
       }
       for (const Operation& row : rows_) builder_.add(row);
@@ -158,7 +158,7 @@ HistoryOrErrors HistoryReader::read(jepsen::Log log) {
     if (Warning note = nil_reads_.warning(); !note.text.empty() && !options_.read_nil && dialect_ != Dialect::maelstrom) add_note(builder_.header(), std::move(note));
     rewritten_ += transactions_.rewritten();
     if (rewritten_ != 0) {
-      builder_.header().notes.push_back(std::to_string(rewritten_) + (rewritten_ == 1 ? " operation was" : " operations were") + " completed with a value that differs from the invocation's" +
+      add_reader_note(builder_.header(), std::to_string(rewritten_) + (rewritten_ == 1 ? " operation was" : " operations were") + " completed with a value that differs from the invocation's" +
                                         (rewritten_line_ == 0 ? "" : " (first in line " + std::to_string(rewritten_line_) + ")") + ": Clio uses the value of the completion");
     }
     settle_versions(builder_);
@@ -447,23 +447,25 @@ bool HistoryReader::row_of(const Recorded& recorded, Operation& row) {
   return true;
 }
 
-/// Returns the :version of the event at this position.
-std::optional<std::int64_t> HistoryReader::version_at(std::uint32_t position) {
+/// Reads the :version of the event at this position, if it has one.
+void HistoryReader::read_version_at(std::uint32_t position, Operation& row) {
   const auto found = std::partition_point(log_.versions.begin(), log_.versions.end(), [&](const auto& version) { return version.first < position; });
-  if (found == log_.versions.end() || found->first != position) return std::nullopt;
+  if (found == log_.versions.end() || found->first != position) return;
   std::string_view text = found->second.of(text_);
   lexer_.restart(text);
   if (lexer_.next() == Token::tag) lexer_.next();  // #inst "..."
-  if (lexer_.token() == Token::nil) return std::nullopt;
+  if (lexer_.token() == Token::nil) return;
   if (lexer_.token() == Token::string) text = lexer_.text();
   if (lexer_.token() == Token::number && (text.ends_with('N') || text.ends_with('M'))) text.remove_suffix(1);
-  return read_version(text, builder_.header());
+  read_version(text, row, builder_);
 }
 
 void HistoryReader::take_version(const Recorded& recorded, Operation& row) {
   if (log_.versions.empty()) return;
-  row.version = version_at(recorded.returned_at);
-  take_request_version(version_at(recorded.called_at), row, builder_.header());
+  Operation request;
+  read_version_at(recorded.called_at, request);
+  read_version_at(recorded.returned_at, row);
+  take_request_version(request, row, builder_.header());
 }
 
 void HistoryReader::add(const Recorded& recorded) {

@@ -80,10 +80,10 @@ void note_tokens(Log& log, std::vector<Answer> answers) {
     }
     if (!greatest || answer.number > greatest->number) continue;
     if (answer.number == greatest->number && answer.acquire->process == greatest->acquire->process) continue;  // a reentrant lock's
-    log.notes.push_back("an acquire returned " + std::to_string(answer.number) + " (line " +
-                        std::to_string(answer.acquire->line_completed) + ") after an earlier acquire returned " +
-                        std::to_string(greatest->number) + " (line " + std::to_string(greatest->acquire->line_completed) +
-                        "): if these are fencing tokens, this is a bug, because tokens must increase. No model detects this bug");
+    add_reader_note(log, "an acquire returned " + std::to_string(answer.number) + " (line " +
+                             std::to_string(answer.acquire->line_completed) + ") after an earlier acquire returned " +
+                             std::to_string(greatest->number) + " (line " + std::to_string(greatest->acquire->line_completed) +
+                             "): if these are fencing tokens, this is a bug, because tokens must increase. No model detects this bug");
     return;
   }
 }
@@ -144,9 +144,9 @@ void follow_locks(Log& log) {
     if (recorded.by != Recorded::By::number) continue;
     if (const auto same = same_as.find(recorded.process); same != same_as.end()) recorded.process = same->second;
   }
-  log.notes.push_back("the process numbers suggest " + std::to_string(threads) + " threads, so Clio assumes that process " +
-                      std::to_string(same_as.begin()->first) + " runs on the same thread as process " +
-                      std::to_string(same_as.begin()->second) + " (which ended with :info) and may release that process's locks");
+  add_reader_note(log, "the process numbers suggest " + std::to_string(threads) + " threads, so Clio assumes that process " +
+                           std::to_string(same_as.begin()->first) + " runs on the same thread as process " +
+                           std::to_string(same_as.begin()->second) + " (which ended with :info) and may release that process's locks");
 }
 
 }  // namespace clio::jepsen

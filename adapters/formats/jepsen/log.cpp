@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "adapters/formats/jepsen/values.hpp"
-#include "adapters/text/refused.hpp"
+#include "adapters/load/refused.hpp"
 
 namespace clio::jepsen {
 namespace {
@@ -326,8 +326,8 @@ Result<Log, std::vector<InputError>> LogBuilder::finish() && {
   }
   take_out_who_is_no_client();
   for (const auto& [name, line] : not_clients_) {
-    log_.notes.push_back("the process " + shown(name) + " performs no client operations (first in line " + std::to_string(line) +
-                         ") and is treated as a nemesis");
+    add_reader_note(log_, "the process " + shown(name) + " performs no client operations (first in line " + std::to_string(line) +
+                              ") and is treated as a nemesis");
   }
   log_.called = invoked_ || log_.operations.empty();
   return std::move(log_);

@@ -9,10 +9,10 @@
 #include <utility>
 #include <vector>
 
-#include "adapters/edn/lexer.hpp"
 #include "adapters/events/pairing.hpp"
 #include "adapters/formats/jepsen/event.hpp"
 #include "adapters/formats/jepsen/nemesis.hpp"
+#include "base/edn/lexer.hpp"
 #include "checker/history/history.hpp"
 
 namespace clio::jepsen {
@@ -65,12 +65,8 @@ struct Log {
   /// The unit of the times (from a field name such as time_ms) and their number of decimal places. Unset if :time contains integers.
   std::optional<TimeUnit> time_unit;
   Nemesis nemesis;
-  std::vector<std::string> notes;      ///< notes to copy to the history's header
+  std::vector<Warning> notes;          ///< notes to copy to the history's header
   std::vector<FurtherMember> members;  ///< sorted by position
-  CodedNotes coded_notes = {};         ///< the notes that have a warning code; their texts are also in `notes`
-  // Only the deprecated read_log() fills these two.
-  std::vector<Annotation> annotations = {};
-  bool processes = true;  ///< false if no event has a process
   /// The :version of each event that has one, with the event's position. Sorted by position.
   std::vector<std::pair<std::uint32_t, Span>> versions = {};
 

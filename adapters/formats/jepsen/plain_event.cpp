@@ -11,7 +11,7 @@
 #include <charconv>
 #include <cstring>
 
-#include "adapters/text/digits.hpp"
+#include "base/text/digits.hpp"
 
 namespace clio::jepsen {
 namespace {

@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
-#include "adapters/edn/lexer.hpp"
 #include "adapters/formats/jepsen/event.hpp"
 #include "adapters/formats/jepsen/words.hpp"
+#include "base/edn/lexer.hpp"
 
 namespace clio::jepsen {
 

@@ -19,7 +19,7 @@
 #include "adapters/names/hints.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio::jepsen {
 namespace {
@@ -111,7 +111,7 @@ class MapReader {
       std::inplace_merge(log->members.begin(), further, log->members.end(),
                          [](const FurtherMember& a, const FurtherMember& b) { return a.position < b.position; });
     }
-    if (log && !unknown_.empty()) log->notes.push_back(about_unknown());
+    if (log && !unknown_.empty()) add_reader_note(*log, about_unknown());
     if (log && !result_left_out_.empty()) add_note(*log, {"unchecked-results", result_left_out_});
     if (Warning skipped = words_.skipped(); log && !skipped.text.empty()) add_note(*log, std::move(skipped));
     if (log) words_.report(options_);

@@ -3,9 +3,9 @@
 #include <string_view>
 #include <vector>
 
-#include "adapters/edn/lexer.hpp"
 #include "adapters/format.hpp"
 #include "adapters/formats/jepsen/log.hpp"
+#include "base/edn/lexer.hpp"
 
 namespace clio::jepsen {
 

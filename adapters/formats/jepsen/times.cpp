@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "adapters/events/pairing.hpp"
-#include "adapters/moved_times.hpp"
+#include "adapters/load/moved_times.hpp"
 
 namespace clio::jepsen {
 namespace {
@@ -129,10 +129,11 @@ std::string hand_out_times(Log& log, const std::string& field, Time& moved) {
   std::string why = why_positions(log, field);
   const std::size_t missing = place_missing_calls(log);
   if (missing != 0) {
-    log.notes.push_back(
+    add_reader_note(
+        log,
         std::to_string(missing) + " of " + std::to_string(log.operations.size()) +
-        " operations have no invocation: Clio assumes that each may have begun at any time after its process's previous response (or, "
-        "if there is none, after the start of the history)");
+            " operations have no invocation: Clio assumes that each may have begun at any time after its process's previous response (or, "
+            "if there is none, after the start of the history)");
   }
   const bool as_it_stands = missing == 0 && !log.drained;
   if (!why.empty() && as_it_stands) {
@@ -166,8 +167,8 @@ void settle_times(Log& log, edn::Syntax syntax, Header& header) {
     if (header.order_for_times.empty() && log.time_unit) header.time_unit = *log.time_unit;
     if (header.order_for_times.empty() && !log.time_unit && counts_nanoseconds(log)) header.time_unit.exponent = -9;
     if (!header.order_for_times.empty() && log.index_line != 0) {
-      log.notes.push_back(field("index") + " does not increase from event to event (first in line " + std::to_string(log.index_line) +
-                          "), so Clio ignores this field and uses the order in the file; perhaps each client numbers its own events");
+      add_reader_note(log, field("index") + " does not increase from event to event (first in line " + std::to_string(log.index_line) +
+                               "), so Clio ignores this field and uses the order in the file; perhaps each client numbers its own events");
     }
   } else {
     add_note(log, {"no-invocations",
@@ -180,7 +181,6 @@ void settle_times(Log& log, edn::Syntax syntax, Header& header) {
                                                : header.order_for_times.empty() ? Times::clock
                                                                                 : Times::positions);
   header.notes = std::move(log.notes);
-  header.coded_notes = std::move(log.coded_notes);
   // The elements of a drain take one step each. Without a unit, nothing tells whether that is long.
   if (header.order_for_times.empty() && (header.time_unit.exponent || !log.drained)) note_moved_times(moved, header);
 }

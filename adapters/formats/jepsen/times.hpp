@@ -17,10 +17,6 @@ namespace clio::jepsen {
 /// that reason.
 /// Precondition: the file has invocations (log.called).
 [[nodiscard]] std::string hand_out_times(Log& log, const std::string& field, Time& moved);
-[[nodiscard, deprecated("pass `moved`")]] inline std::string hand_out_times(Log& log, const std::string& field) {
-  Time moved = 0;
-  return hand_out_times(log, field, moved);
-}
 
 /// Checks Clio's assumption that the file's times are nanoseconds, if an option has a duration such as 500ms. If the times were really
 /// microseconds, 500ms would act like 500s. Call this before settle_times().

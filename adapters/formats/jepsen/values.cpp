@@ -4,8 +4,8 @@
 #include <array>
 
 #include "adapters/formats/native/line.hpp"
-#include "adapters/text/digits.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/digits.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio::jepsen {
 namespace {

@@ -6,7 +6,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "adapters/edn/lexer.hpp"
+#include "base/edn/lexer.hpp"
 #include "checker/history/history.hpp"
 
 namespace clio::jepsen {

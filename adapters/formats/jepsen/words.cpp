@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "adapters/format.hpp"
-#include "adapters/lint_tally.hpp"
+#include "adapters/lint/lint_tally.hpp"
 #include "adapters/table/table.hpp"
 #include "checker/support/listed.hpp"
 

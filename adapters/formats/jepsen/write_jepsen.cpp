@@ -14,13 +14,13 @@
 #include <utility>
 #include <vector>
 
-#include "adapters/edn/lexer.hpp"
+#include "base/edn/lexer.hpp"
 #include "adapters/formats/final_marks.hpp"
 #include "adapters/formats/jepsen/closing_reads.hpp"
 #include "adapters/formats/jepsen/jepsen_history.hpp"
 #include "adapters/formats/jepsen/nemesis.hpp"
 #include "adapters/objects/call_rows.hpp"
-#include "adapters/text/plain_text.hpp"
+#include "base/text/plain_text.hpp"
 #include "checker/support/unprintable.hpp"
 
 namespace clio {

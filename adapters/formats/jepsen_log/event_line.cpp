@@ -9,9 +9,9 @@
 #include <array>
 #include <charconv>
 
-#include "adapters/edn/lexer.hpp"
 #include "adapters/formats/jepsen/values.hpp"
-#include "adapters/text/plain_text.hpp"
+#include "base/edn/lexer.hpp"
+#include "base/text/plain_text.hpp"
 
 namespace clio::jepsen {
 namespace {

@@ -11,7 +11,7 @@
 #include "adapters/formats/jepsen/words.hpp"
 #include "adapters/formats/jepsen_log/event_line.hpp"
 #include "adapters/formats/jepsen_log/printed_text.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio {
 namespace {
@@ -70,7 +70,7 @@ class LogReader {
     words_.report(options_);
     if (Warning skipped = words_.skipped(); !skipped.text.empty()) add_note(*log, std::move(skipped));
     if (cut_short_ != 0) {
-      log->notes.push_back("the last line has no line break: if the text was truncated there, the value in line " +
+      add_reader_note(*log, "the last line has no line break: if the text was truncated there, the value in line " +
                            std::to_string(cut_short_) + " may have been longer");
     }
     return jepsen::history_of(*std::move(log), text_, edn::Syntax::edn, console_ ? jepsen::Dialect::console : jepsen::Dialect::jepsen,

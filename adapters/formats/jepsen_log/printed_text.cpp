@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <array>
 
-#include "adapters/edn/lexer.hpp"
 #include "adapters/formats/jepsen_log/event_line.hpp"
-#include "adapters/text/terminal_escapes.hpp"
+#include "base/edn/lexer.hpp"
+#include "base/text/terminal_escapes.hpp"
 
 namespace clio::jepsen {
 namespace {

@@ -6,9 +6,9 @@
 #include <array>
 #include <utility>
 
-#include "adapters/text/blanks.hpp"
-#include "adapters/text/digits.hpp"
-#include "adapters/text/plain_text.hpp"
+#include "base/text/blanks.hpp"
+#include "base/text/digits.hpp"
+#include "base/text/plain_text.hpp"
 
 namespace clio {
 namespace {

@@ -7,8 +7,8 @@
 #include "adapters/formats/json/json.hpp"
 #include "adapters/formats/json/log_line.hpp"
 #include "adapters/table/table.hpp"
-#include "adapters/text/blanks.hpp"
-#include "adapters/text/encoding.hpp"
+#include "base/text/blanks.hpp"
+#include "base/text/encoding.hpp"
 #include "checker/history/history.hpp"
 
 namespace clio {
@@ -74,12 +74,13 @@ LogNotation notation_of_log(std::string_view beginning, const names::Names& name
 
 bool prints_operations(std::string_view beginning) { return notation_of_log(beginning, names::Names({})) != LogNotation::none; }
 
-void note_left_out(const Printed& printed, std::vector<std::string>& notes) {
+void note_left_out(const Printed& printed, Header& header) {
   if (!printed.before.empty())
-    notes.push_back("the text before the operation on each line was ignored, such as " + table::shown(printed.before));
+    add_reader_note(header, "the text before the operation on each line was ignored, such as " + table::shown(printed.before));
   if (printed.others != 0) {
-    notes.push_back(std::to_string(printed.others) + (printed.others == 1 ? " line contains" : " lines contain") + " no operation and " +
-                    (printed.others == 1 ? "was" : "were") + " skipped (first: line " + std::to_string(printed.first_other) + ")");
+    add_reader_note(header, std::to_string(printed.others) + (printed.others == 1 ? " line contains" : " lines contain") +
+                                " no operation and " + (printed.others == 1 ? "was" : "were") + " skipped (first: line " +
+                                std::to_string(printed.first_other) + ")");
   }
 }
 

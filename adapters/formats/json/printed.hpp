@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "adapters/names/names.hpp"
+#include "checker/history/history.hpp"
 
 namespace clio {
 
@@ -34,7 +35,7 @@ enum class LogNotation : std::uint8_t {
 [[nodiscard]] std::optional<Printed> json_of_printed(std::string_view text);
 
 /// Adds a note if text before the operations was ignored, and another note if lines were skipped.
-void note_left_out(const Printed& printed, std::vector<std::string>& notes);
+void note_left_out(const Printed& printed, Header& header);
 
 /// True if the text begins like a log that contains operations in one of the LogNotation styles.
 [[nodiscard]] bool prints_operations(std::string_view beginning);

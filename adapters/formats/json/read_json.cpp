@@ -14,14 +14,14 @@
 #include "adapters/formats/json/read_pairs.hpp"
 #include "adapters/formats/native/line.hpp"
 #include "adapters/formats/native/native_header.hpp"
-#include "adapters/json/json_cursor.hpp"
-#include "adapters/json/strict_json.hpp"
+#include "adapters/load/refused.hpp"
 #include "adapters/names/hints.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
-#include "adapters/text/refused.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/json/json_cursor.hpp"
+#include "base/json/strict_json.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/history/scan.hpp"
 
 namespace clio {
@@ -445,7 +445,7 @@ std::vector<InputError> describe(const JsonSource& source, Header& header, bool&
   object_known = known.find("object") != nullptr;
   bool object_right = true;
   native::read_header(known, header, wrong, object_right);
-  if (!others.empty()) header.notes.push_back("ignored these fields outside the array of operations: " + others);
+  if (!others.empty()) add_reader_note(header, "ignored these fields outside the array of operations: " + others);
   std::vector<InputError> errors;
   for (std::string& message : wrong) errors.push_back({0, std::move(message)});
   return errors;
@@ -480,7 +480,7 @@ HistoryOrErrors read_json(std::string_view text, const ReadOptions& options) {
   bool object_known = false;
   if (std::vector<InputError> errors = describe(source, header, object_known); !errors.empty())
     return refused(std::move(errors), options.errors_max);
-  if (printed) note_left_out(*printed, header.notes);
+  if (printed) note_left_out(*printed, header);
   if (printed) source.skipped = printed->skipped;
   source.restart();
   return table::read_table(source, options, std::move(header), object_known);

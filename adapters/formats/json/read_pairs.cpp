@@ -9,10 +9,10 @@
 
 #include "adapters/formats/json/log_line.hpp"
 #include "adapters/formats/json/printed.hpp"
-#include "adapters/json/strict_json.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
-#include "adapters/text/encoding.hpp"
+#include "base/json/strict_json.hpp"
+#include "base/text/encoding.hpp"
 
 namespace clio {
 namespace {
@@ -48,7 +48,7 @@ class PairsSource : public table::Source {
   [[nodiscard]] const std::string& fault() const override { return fault_; }
 
   /// Goes over all lines once, and adds what it leaves out to the notes. Refuses a last line that looks cut off.
-  [[nodiscard]] std::optional<InputError> survey(std::vector<std::string>& notes) {
+  [[nodiscard]] std::optional<InputError> survey(Header& header) {
     std::vector<table::Cell> cells;
     std::set<std::string> layouts;  // the names of each kind of line, in their order
     std::optional<InputError> torn;
@@ -70,9 +70,9 @@ class PairsSource : public table::Source {
         ends_in_value = is_data(pairs_.back().name) && !pairs_.back().value.ends_with('"');
       }
     }
-    note_left_out(left_out_, notes);
+    note_left_out(left_out_, header);
     if (ends_in_value)
-      notes.emplace_back("the last line has no line break: if the text was truncated there, its last value may be incomplete");
+      add_reader_note(header, "the last line has no line break: if the text was truncated there, its last value may be incomplete");
     restart();
     return torn;
   }
@@ -215,7 +215,7 @@ HistoryOrErrors read_pairs(std::string_view text, const ReadOptions& options) {
   if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
   PairsSource source(text, options);
   Header header;
-  if (std::optional<InputError> torn = source.survey(header.notes)) return Unexpected(std::vector<InputError>{*std::move(torn)});
+  if (std::optional<InputError> torn = source.survey(header)) return Unexpected(std::vector<InputError>{*std::move(torn)});
   return table::read_table(source, options, std::move(header));
 }
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "adapters/text/plain_text.hpp"
+#include "base/text/plain_text.hpp"
 
 namespace clio::lecture {
 namespace {

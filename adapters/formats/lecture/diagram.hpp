@@ -38,7 +38,7 @@ struct Diagram {
   std::vector<Entry> entries;
   std::vector<Value> processes;  ///< in order of appearance; may contain duplicates
   std::vector<Value> heads;      ///< the column headings of a table, indexed by Entry::cell; null for a column without a heading
-  std::vector<std::string> notes;
+  std::vector<Warning> notes;
   /// The text column of the first | in the latest row of the form `A: | ...`. Used to check that the cells of a table line up.
   std::size_t first_pipe = 0;
   bool plain = true;    ///< the whole text uses the notation that Clio writes
@@ -47,12 +47,11 @@ struct Diagram {
   bool empty_bars = false;  ///< some duration bar is empty: |----| instead of |--W(x)1--|
   bool framed = false;      ///< a process label appears in a table cell
   bool tabs = false;
-  CodedNotes coded_notes = {};  ///< the notes that have a warning code; their texts are also in `notes`
-  bool by_subscript = false;    ///< some operations take their process from a subscript, as in w1(x)
-  bool by_head = false;         ///< some operations take their process from their column heading
-  bool shared_line = false;     ///< a line has several process labels
-  bool outside_table = false;   ///< a line with operations has no table separator
-  bool nameless = false;        ///< a line was rejected because its operations have no process
+  bool by_subscript = false;   ///< some operations take their process from a subscript, as in w1(x)
+  bool by_head = false;        ///< some operations take their process from their column heading
+  bool shared_line = false;    ///< a line has several process labels
+  bool outside_table = false;  ///< a line with operations has no table separator
+  bool nameless = false;       ///< a line was rejected because its operations have no process
   /// True if an arrow or a line follows an operation, as in `W(x)1 -> R(x)1`. Dashes that draw a duration (`W(x)1---`) do not count.
   bool connected = false;
   bool to_scale = false;     ///< a horizontal line is so long that it probably shows time, and is not a mere separator

@@ -121,7 +121,7 @@ std::string resolve_initial_values(Diagram& diagram, Header& header, bool given)
     add_note(header,
              {"initial-spelling", std::string(kInitialSpellingNote) + spelled + "; to change that, add a line \"# initial: VALUE\""});
   } else {
-    header.notes.push_back("the result " + spelled + " was taken to mean that the " + std::string(name_of(header.object)) + " was empty");
+    add_reader_note(header, "the result " + spelled + " was taken to mean that the " + std::string(name_of(header.object)) + " was empty");
   }
   return spellings.front();
 }

@@ -98,7 +98,7 @@ BareLine::BareLine(std::string_view line) : line_(line) {
       kept = text_between(begin, cursor);
     }
     text_ += *kept;
-    for (std::size_t i = 0; i < columns_of(*kept); ++i) columns_.push_back({begin.column() + i, begin.column() + i + tab_shift});
+    for (std::size_t i = 0; i < character_count(*kept); ++i) columns_.push_back({begin.column() + i, begin.column() + i + tab_shift});
     if (*kept == "\t") tab_shift += kTabColumns - 1 - (begin.column() + tab_shift - 1) % kTabColumns;
   }
   columns_.push_back({cursor.column(), cursor.column() + tab_shift});

@@ -4,9 +4,10 @@
 #include <array>
 #include <utility>
 
-#include "adapters/edn/lexer.hpp"
+#include "base/edn/lexer.hpp"
 #include "adapters/formats/lecture/marks.hpp"
 #include "checker/support/assert.hpp"
+#include "checker/support/hex.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/unprintable.hpp"
 
@@ -172,23 +173,6 @@ bool equal_but_for_case(std::string_view a, std::string_view b) {
   return std::equal(a.begin(), a.end(), b.begin(), b.end(), [&](char x, char y) { return small(x) == small(y); });
 }
 
-std::size_t columns_of(std::string_view text) {
-  std::size_t columns = 0;
-  for (const char c : text) columns += (static_cast<unsigned char>(c) & 0xC0) != 0x80 ? 1 : 0;
-  return columns;
-}
-
-CodePoint code_point_at(std::string_view text, std::size_t at) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[at + i]); };
-  const char32_t first = byte(0);
-  if (first < 0x80) return {first, 1};
-  const std::size_t length = first >= 0xF0 ? 4 : first >= 0xE0 ? 3 : 2;
-  CLIO_ASSERT(at + length <= text.size());
-  char32_t value = first & (0xFFu >> (length + 1));
-  for (std::size_t i = 1; i < length; ++i) value = (value << 6) | (byte(i) & 0x3Fu);
-  return {value, length};
-}
-
 bool starts_word(char32_t c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || (c >= 0x80 && !is_odd_blank(c));
 }
@@ -225,8 +209,7 @@ std::string found_at(const Cursor& cursor) {
   if (cursor.peek() == ' ') return "a space";
   if (static_cast<unsigned char>(cursor.peek()) < 0x20 || cursor.peek() == 0x7f) return "a control character";
   if (const char32_t c = code_point_at(cursor.rest(), 0).value; is_odd_blank(c)) {
-    static constexpr char kHex[] = "0123456789ABCDEF";
-    return (c > 0xFFFF ? std::string("the space character U+") + kHex[(c >> 16) & 15] : std::string("the space character U+")) + kHex[(c >> 12) & 15] + kHex[(c >> 8) & 15] + kHex[(c >> 4) & 15] + kHex[c & 15];
+    return "the space character U+" + hex_digits(c, 4);
   }
   constexpr std::size_t kShown = 12;
   Cursor end = cursor;

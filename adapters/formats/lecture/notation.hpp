@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "checker/history/history.hpp"
+#include "checker/support/characters.hpp"
 #include "checker/support/result.hpp"
 
 namespace clio::lecture {
@@ -26,17 +27,6 @@ inline constexpr std::string_view kFinalMark = ":final";
 
 /// Headers and answers may be in capitals.
 [[nodiscard]] bool equal_but_for_case(std::string_view a, std::string_view b);
-
-/// Columns of a text: its code points, whatever their width on a screen. Precondition: valid UTF-8.
-[[nodiscard]] std::size_t columns_of(std::string_view text);
-
-/// A character and its length in bytes.
-struct CodePoint {
-  char32_t value;
-  std::size_t bytes;
-};
-/// Precondition: valid UTF-8, of which a character starts at `at`.
-[[nodiscard]] CodePoint code_point_at(std::string_view text, std::size_t at);
 
 /// A dash or a quote that is not the one on the keyboard.
 [[nodiscard]] constexpr bool is_typographic(char32_t c) { return (c >= 0x2010 && c <= 0x2015) || (c >= 0x2018 && c <= 0x201F) || c == 0x2212; }

@@ -5,7 +5,7 @@
 #include <numeric>
 
 #include "adapters/formats/lecture/notation.hpp"
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "checker/graph/graph.hpp"
 #include "checker/history/initial_spelling.hpp"
 #include "checker/relations/base_relations.hpp"
@@ -120,7 +120,7 @@ Pieces pieces_of(const History& history) {
     const TxnId txn = id_at<TxnId>(t);
     const OpId op = history.first_of(txn);
     pieces.texts.push_back(piece_text(history, txn, everywhere || history.length_of(txn) > 1));
-    Block block{.process = history.process(op), .width = columns_of(pieces.texts.back())};
+    Block block{.process = history.process(op), .width = character_count(pieces.texts.back())};
     block.call = history.timed() ? history.call(op) : levels[t];
     if (history.status(op) != Status::unknown) {
       block.response = history.timed() ? history.response(op) : levels[t];

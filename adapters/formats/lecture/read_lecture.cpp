@@ -13,11 +13,11 @@
 #include "adapters/formats/lecture/step_lines.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/names/hints.hpp"
-#include "adapters/text/encoding.hpp"
-#include "adapters/text/plain_text.hpp"
-#include "adapters/text/refused.hpp"
-#include "adapters/text/utf8.hpp"
-#include "adapters/weighing.hpp"
+#include "base/text/encoding.hpp"
+#include "base/text/plain_text.hpp"
+#include "adapters/load/refused.hpp"
+#include "base/text/utf8.hpp"
+#include "adapters/load/weighing.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/models/catalogue.hpp"
 
@@ -264,7 +264,7 @@ void LectureReader::finish_steps() {
   if (builder_.timed()) builder_.header().order_for_times = "each line is one step";
   const auto by_transaction = [](const lecture::Entry& entry) { return is_transaction_name(entry.process); };
   if (std::any_of(diagram_.entries.begin(), diagram_.entries.end(), by_transaction))
-    diagram_.notes.emplace_back("names such as T1 were read as clients; if they are transactions, write them as in \"r1(x)0 w2(x)1 c1 c2\"");
+    add_reader_note(diagram_, "names such as T1 were read as clients; if they are transactions, write them as in \"r1(x)0 w2(x)1 c1 c2\"");
 }
 
 void LectureReader::read_line(std::string_view line) {
@@ -489,19 +489,18 @@ void LectureReader::finish_diagram() {
   Header& header = builder_.header();
   if (!diagram_.entries.empty()) header.object = diagram_.object;
   header.notes = std::move(diagram_.notes);
-  header.coded_notes = std::move(diagram_.coded_notes);
   initial_spelling_ = lecture::resolve_initial_values(diagram_, header, initial_given_);
   if (builder_.timed()) {
     const lecture::Timing by_lines{.columns = false, .note = steps_ ? "" : "real time was inferred from the order of the calls and responses"};
     const lecture::Timing timing = call_lines_.empty() && !steps_ ? lecture::assign_times(diagram_) : by_lines;
     builder_.set_timed(timing.timed);
-    if (!timing.note.empty()) header.notes.push_back(timing.note);
+    if (!timing.note.empty()) add_reader_note(header, timing.note);
     if (!timing.ambiguity.text.empty()) {
       add_note(header, timing.ambiguity);
       diagram_.ambiguities.push_back({timing.ambiguity.code, "found dashes after an operation, which may be its duration or only a drawn line",
                                       "Replace them with spaces for idle time, or draw a duration as a bar: |--W(x)1--|"});
     }
-    if (timing.by_text && header.object == Object::register_ && !diagram_.program) header.notes.emplace_back("the subscripts were read as process numbers; if they are transaction numbers, pass --format schedule");
+    if (timing.by_text && header.object == Object::register_ && !diagram_.program) add_reader_note(header, "the subscripts were read as process numbers; if they are transaction numbers, pass --format schedule");
     if (header.staleness && !timing.columns) errors_.push_back({0, "\"# staleness:\" is measured in columns, but the columns of this diagram do not represent time"});
   }
   for (const Value& process : diagram_.processes) (void)builder_.process(process);

@@ -11,7 +11,7 @@
 
 #include "adapters/formats/lecture/diagram.hpp"
 #include "adapters/formats/lecture/marks.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio::lecture {
 namespace {

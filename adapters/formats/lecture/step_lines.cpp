@@ -14,9 +14,9 @@
 
 #include "adapters/formats/lecture/marks.hpp"
 #include "adapters/names/hints.hpp"
-#include "adapters/text/look_alike.hpp"
-#include "adapters/text/plain_text.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/look_alike.hpp"
+#include "base/text/plain_text.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/history/initial_spelling.hpp"
 
 namespace clio::lecture {
@@ -361,7 +361,7 @@ std::string StepLines::add(std::string_view line, std::size_t number) {
   entry.process = std::string(head.client);
   entry.line = number;
   entry.call = entry.response = static_cast<Time>(number);
-  entry.in_file = {1, columns_of(line) + 1};
+  entry.in_file = {1, character_count(line) + 1};
   operation.value_columns = {entry.in_file.end, entry.in_file.end};
   diagram_.entries.push_back(std::move(entry));
   return {};

@@ -7,14 +7,13 @@
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/formats/lecture/notation.hpp"
 #include "adapters/formats/lecture/pieces.hpp"
-#include "adapters/text/plain_text.hpp"
-#include "checker/explain/short_values.hpp"
+#include "base/text/plain_text.hpp"
+#include "checker/wording/short_values.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio {
 namespace {
 
-using lecture::columns_of;
 using lecture::equal_but_for_case;
 using lecture::header_text;
 using lecture::Layout;
@@ -67,7 +66,7 @@ void draw(const History& history, const Pieces& pieces, const Layout& layout, st
   std::size_t label_columns = 0;
   for (std::size_t p = 0; p < lines.size(); ++p) {
     lines[p].resize(layout.lines[p]);
-    label_columns = std::max(label_columns, columns_of(text_of(history.process_name(id_at<ProcessId>(p)))) + 2);
+    label_columns = std::max(label_columns, character_count(text_of(history.process_name(id_at<ProcessId>(p)))) + 2);
   }
   for (std::size_t i = 0; i < pieces.blocks.size(); ++i) lines[index(pieces.blocks[i].process)][layout.places[i].line].push_back(i);
   for (std::size_t p = 0; p < lines.size(); ++p) {
@@ -75,7 +74,7 @@ void draw(const History& history, const Pieces& pieces, const Layout& layout, st
     for (auto& line : lines[p]) {
       std::sort(line.begin(), line.end(), [&](std::size_t a, std::size_t b) { return layout.places[a].first < layout.places[b].first; });
       std::string text = label;
-      std::size_t column = columns_of(label);
+      std::size_t column = character_count(label);
       for (const std::size_t i : line) {
         const lecture::Place& place = layout.places[i];
         text.append(label_columns + place.first - column, ' ');

@@ -9,7 +9,8 @@
 #include <vector>
 
 #include "adapters/events/pairing.hpp"
-#include "adapters/text/line_cursor.hpp"
+#include "adapters/load/lines.hpp"
+#include "base/text/line_cursor.hpp"
 
 namespace clio {
 namespace {
@@ -93,7 +94,7 @@ class LimoReader {
   /// Whoever called something is not heard of again, and its name may be used anew.
   std::string read_crash() {
     if (pairing_.abandon_all() && builder_.header().notes.empty()) {
-      builder_.header().notes.push_back("the crash in line " + std::to_string(lines_.number()) + " leaves calls pending: Clio allows them to take effect at any later time, not only before the crash");
+      add_reader_note(builder_.header(), "the crash in line " + std::to_string(lines_.number()) + " leaves calls pending: Clio allows them to take effect at any later time, not only before the crash");
     }
     return {};
   }

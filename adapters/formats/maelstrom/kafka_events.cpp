@@ -13,9 +13,9 @@
 #include "adapters/formats/jepsen/calls.hpp"
 #include "adapters/formats/jepsen/times.hpp"
 #include "adapters/formats/jepsen/values.hpp"
+#include "adapters/load/refused.hpp"
 #include "adapters/objects/call_rows.hpp"
 #include "adapters/objects/shipped.hpp"
-#include "adapters/text/refused.hpp"
 
 namespace clio::jepsen {
 namespace {

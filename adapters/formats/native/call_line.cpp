@@ -154,7 +154,7 @@ HistoryOrErrors as_calls(const History& history, const std::shared_ptr<const Use
       builder.add(rows.front());
   }
   if (!errors.empty()) return Unexpected(std::move(errors));
-  if (!unmarked.empty()) builder.header().notes.push_back("final marks were ignored: " + not_a_read(*object, unmarked));
+  if (!unmarked.empty()) add_reader_note(builder.header(), "final marks were ignored: " + not_a_read(*object, unmarked));
   return std::move(builder).build();
 }
 

@@ -6,8 +6,8 @@
 
 #include "adapters/format.hpp"
 #include "adapters/formats/native/line.hpp"
-#include "adapters/json/strict_json.hpp"
 #include "adapters/objects/call_rows.hpp"
+#include "base/json/strict_json.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio::native {

@@ -12,8 +12,8 @@
 
 #include "adapters/names/names.hpp"
 #include "adapters/table/advice.hpp"
-#include "adapters/text/utf8.hpp"
-#include "adapters/version_text.hpp"
+#include "base/text/utf8.hpp"
+#include "adapters/versions/version_text.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/support/listed.hpp"
 
@@ -213,7 +213,7 @@ class CarefulReader {
     if (json.type == Json::Type::null) return;
     std::string text = json.scalar.as_string() ? *json.scalar.as_string() : to_value(json).to_json();
     if (!json.literal.empty()) text = json.literal;
-    row.version = read_version(text, builder_.header());
+    read_version(text, row, builder_);
   }
 
   void transaction(const Json& json) {

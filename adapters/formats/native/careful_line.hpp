@@ -5,7 +5,7 @@
 
 #include "adapters/format.hpp"
 #include "adapters/formats/native/line.hpp"
-#include "adapters/json/strict_json.hpp"
+#include "base/json/strict_json.hpp"
 
 namespace clio::native {
 

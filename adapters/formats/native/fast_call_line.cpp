@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "adapters/formats/native/call_line.hpp"
-#include "adapters/json/json_elements.hpp"
+#include "base/json/json_elements.hpp"
 
 namespace clio::native {
 namespace {

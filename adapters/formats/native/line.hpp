@@ -91,8 +91,8 @@ inline void complete(Operation& row, const Operation& line) {
   row.call = line.call;
   row.response = line.response;
   if (row.node == kNoNode) row.node = line.node;
-  if (row.version || !line.version) return;
-  row.version = line.version;
+  if (row.has_version() || !line.has_version()) return;
+  row.copy_version_of(line);
   row.shares_version = can_share_version(row.kind, row.success);
 }
 

@@ -7,7 +7,7 @@
 #include "adapters/names/names.hpp"
 #include "adapters/objects/objects_by_key.hpp"
 #include "adapters/objects/shipped.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/listed.hpp"
 

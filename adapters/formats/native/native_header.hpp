@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "adapters/format.hpp"
-#include "adapters/json/strict_json.hpp"
+#include "base/json/strict_json.hpp"
 #include "checker/history/history.hpp"
 
 namespace clio::native {

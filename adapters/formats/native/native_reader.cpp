@@ -20,11 +20,12 @@
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/formats/native/part.hpp"
 #include "adapters/formats/native/plain_line.hpp"
-#include "adapters/json/strict_json.hpp"
-#include "adapters/text/encoding.hpp"
-#include "adapters/text/refused.hpp"
-#include "adapters/text/utf8.hpp"
-#include "adapters/version_text.hpp"
+#include "base/json/strict_json.hpp"
+#include "base/text/encoding.hpp"
+#include "adapters/load/refused.hpp"
+#include "base/text/utf8.hpp"
+#include "adapters/versions/version_text.hpp"
+#include "checker/support/hex.hpp"
 #include "checker/support/ordered_work.hpp"
 
 namespace clio {
@@ -135,9 +136,8 @@ class NativeReader {
   }
 
   void not_utf8(std::string_view text, std::size_t position) {
-    static constexpr char kHex[] = "0123456789ABCDEF";
     const auto byte = static_cast<unsigned char>(text[position]);
-    error("column " + std::to_string(column_of(text, position)) + ": found the byte 0x" + kHex[byte >> 4] + kHex[byte & 15] + "; expected UTF-8");
+    error("column " + std::to_string(column_of(text, position)) + ": found the byte 0x" + hex_digits(byte, 2) + "; expected UTF-8");
   }
 
   void not_json(std::string_view text, const JsonFault& fault, bool last) {

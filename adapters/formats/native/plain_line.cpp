@@ -17,7 +17,7 @@
 
 #include "adapters/formats/native/short_names.hpp"
 #include "adapters/formats/native/words_at.hpp"
-#include "adapters/text/digits.hpp"
+#include "base/text/digits.hpp"
 
 namespace clio::native {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "adapters/text/line_cursor.hpp"
+#include "base/text/line_cursor.hpp"
 
 namespace clio::plume {
 

@@ -1,7 +1,7 @@
 // The reader of Plume text: bulk goes through a loop that takes the usual line and nothing else; all other lines are read carefully.
 //
 // The idea: a line is four numbers, so reading is parsing numbers, and what costs time is not knowing how long they are. So a number is taken eight digits at a
-// time (adapters/text/digits.hpp), and the end of a line, ",SESSION,TRANSACTION)", is first compared with that of the line before, which it mostly equals:
+// time (base/text/digits.hpp), and the end of a line, ",SESSION,TRANSACTION)", is first compared with that of the line before, which it mostly equals:
 // then the transaction goes on, and two of four numbers need no reading. Operations go straight into a history's columns.
 // Invariant: `columns_` holds the operations in file order, each with the transaction's position in order of first appearance. Where a transaction's lines
 // are not adjacent, one stable counting sort by transaction at the end makes its operations so.
@@ -19,9 +19,9 @@
 #include "adapters/formats/plume/plume.hpp"
 #include "adapters/formats/plume/plume_line.hpp"
 #include "adapters/formats/some_operation.hpp"
-#include "adapters/text/digits.hpp"
-#include "adapters/text/integer_ids.hpp"
-#include "adapters/text/line_cursor.hpp"
+#include "base/text/digits.hpp"
+#include "base/text/integer_ids.hpp"
+#include "base/text/line_cursor.hpp"
 
 namespace clio {
 namespace {

@@ -8,7 +8,7 @@
 #include "adapters/formats/final_marks.hpp"
 #include "adapters/formats/plume/plume.hpp"
 #include "adapters/formats/plume/plume_line.hpp"
-#include "adapters/text/integers.hpp"
+#include "base/text/integers.hpp"
 
 namespace clio {
 namespace {

@@ -22,12 +22,12 @@
 #include "adapters/formats/native/plain_line.hpp"
 #include "adapters/formats/recording/recording.hpp"
 #include "adapters/formats/recording/torn.hpp"
-#include "adapters/json/strict_json.hpp"
+#include "base/json/strict_json.hpp"
 #include "adapters/names/names.hpp"
-#include "adapters/text/line_cursor.hpp"
-#include "adapters/text/refused.hpp"
-#include "adapters/text/utf8.hpp"
-#include "adapters/version_text.hpp"
+#include "base/text/line_cursor.hpp"
+#include "adapters/load/refused.hpp"
+#include "base/text/utf8.hpp"
+#include "adapters/versions/version_text.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/listed.hpp"
@@ -138,7 +138,7 @@ class RecordingReader {
     row.status = answered.status;
     row.response = event_.time;
     row.node = answered.node;
-    row.version = answered.version;
+    row.copy_version_of(answered);
     if (answer.has(Field::value)) row.value = answered.value;
     if (answer.has(Field::success)) row.success = answered.success;
     ids_.complete(event_.id, short_line());

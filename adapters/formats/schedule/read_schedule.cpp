@@ -11,10 +11,11 @@
 #include "adapters/formats/schedule/schedule.hpp"
 #include "adapters/formats/schedule/steps.hpp"
 #include "adapters/formats/some_operation.hpp"
+#include "adapters/load/lines.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/table/statements.hpp"
-#include "adapters/text/plain_text.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/plain_text.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio {
 namespace schedule {

@@ -3,7 +3,7 @@
 // Tested by tests/adapters/schedule_test.cpp.
 #include "adapters/formats/schedule/schedule.hpp"
 #include "adapters/formats/schedule/steps.hpp"
-#include "adapters/text/plain_text.hpp"
+#include "base/text/plain_text.hpp"
 
 namespace clio {
 namespace schedule {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "adapters/text/line_cursor.hpp"
+#include "base/text/line_cursor.hpp"
 
 namespace clio::schedule {
 

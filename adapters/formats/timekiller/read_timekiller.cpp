@@ -5,7 +5,7 @@
 #include "adapters/formats/some_operation.hpp"
 
 #include "adapters/formats/jepsen/values.hpp"
-#include "adapters/json/json_walk.hpp"
+#include "base/json/json_walk.hpp"
 
 namespace clio {
 namespace {

@@ -13,7 +13,7 @@
 #include "adapters/formats/jepsen/values.hpp"
 #include "adapters/formats/some_operation.hpp"
 #include "adapters/formats/viper/viper.hpp"
-#include "adapters/json/json_walk.hpp"
+#include "base/json/json_walk.hpp"
 
 namespace clio {
 namespace {
@@ -312,7 +312,7 @@ void ViperReader::settle_reads() {
     }
   }
   if (firsts > 0) {
-    builder_.header().notes.push_back(
+    add_reader_note(builder_.header(),
         "there is no initial transaction, so a value that was read and never written is treated as its key's initial value (" +
         std::to_string(firsts) + (firsts == 1 ? " key)" : " keys)"));
   }
@@ -354,16 +354,16 @@ void ViperReader::look_for_missed_keys() {
     mark(false);
   }
   if (ignored > 0)
-    builder_.header().notes.push_back("Clio did not check " + std::to_string(ignored) + " range queries for missing keys, because the ranges cover too many keys");
+    add_reader_note(builder_.header(), "Clio did not check " + std::to_string(ignored) + " range queries for missing keys, because the ranges cover too many keys");
 }
 
 HistoryOrErrors ViperReader::finish() {
   settle_reads();
   look_for_missed_keys();
   if (has_final_)
-    builder_.header().notes.emplace_back("the final transaction is treated like any other: Clio does not assume that it ran last");
+    add_reader_note(builder_.header(), "the final transaction is treated like any other: Clio does not assume that it ran last");
   if (has_times_)
-    builder_.header().notes.emplace_back(
+    add_reader_note(builder_.header(),
         "times were ignored: the log does not record when each transaction started");
   const ValueId nothing = builder_.value(builder_.header().initial);
   std::vector<Operation> rows;

@@ -2,9 +2,9 @@
 
 #include "checker/explain/objects/certain_order.hpp"
 
-#include "checker/explain/phrases.hpp"
-#include "checker/explain/small.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/objects/small.hpp"
+#include "checker/wording/phrases.hpp"
 
 namespace clio {
 namespace {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "checker/explain/objects/certain_order.hpp"
-#include "checker/explain/phrases.hpp"
+#include "checker/wording/phrases.hpp"
 
 namespace clio {
 

@@ -14,8 +14,8 @@
 #include <tuple>
 #include <vector>
 
-#include "checker/explain/small.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/support/limit_reached.hpp"
 
 namespace clio {

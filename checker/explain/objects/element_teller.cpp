@@ -9,9 +9,9 @@
 #include <set>
 
 #include "checker/engines/elements.hpp"
-#include "checker/explain/describe.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/judged_as.hpp"
+#include "checker/wording/describe.hpp"
 
 namespace clio {
 

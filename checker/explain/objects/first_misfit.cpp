@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-#include "checker/explain/small.hpp"
+#include "checker/objects/small.hpp"
 
 namespace clio {
 

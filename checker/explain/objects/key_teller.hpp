@@ -8,11 +8,11 @@
 #include <vector>
 
 #include "checker/explain/objects/certain_order.hpp"
-#include "checker/explain/phrases.hpp"
-#include "checker/explain/small.hpp"
 #include "checker/explain/story.hpp"
-#include "checker/explain/words.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/support/limit_reached.hpp"
+#include "checker/wording/phrases.hpp"
+#include "checker/wording/words.hpp"
 
 namespace clio {
 

@@ -16,7 +16,7 @@
 #include <unordered_map>
 #include <utility>
 
-#include "checker/explain/small.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/support/limit_reached.hpp"
 
 namespace clio {

@@ -11,7 +11,7 @@
 
 #include "adapters/formats/lecture/notation.hpp"
 #include "adapters/formats/lecture/pieces.hpp"
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/textbook/steps.hpp"
 #include "checker/textbook/textbook.hpp"

@@ -10,7 +10,7 @@
 
 #include "adapters/formats/lecture/notation.hpp"
 #include "adapters/formats/lecture/pieces.hpp"
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "src/analysis/draw/renderers.hpp"
 #include "src/support/text/fitting.hpp"
 #include "src/support/text/joined.hpp"

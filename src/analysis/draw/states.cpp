@@ -9,7 +9,7 @@
 #include <map>
 #include <optional>
 
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "checker/history/user_object.hpp"
 #include "src/analysis/draw/picture.hpp"
 

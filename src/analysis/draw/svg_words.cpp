@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "adapters/formats/lecture/notation.hpp"
+#include "checker/support/characters.hpp"
 #include "src/analysis/draw/sheet.hpp"
 #include "src/support/text/words.hpp"
 #include "src/support/text/xml.hpp"
@@ -46,7 +46,7 @@ std::vector<std::string> broken(std::string_view text, double width, double size
     const std::size_t end = std::min(all.find('\n', begin), all.size());
     std::string line;
     for (std::size_t at = begin, used = 0; at < end;) {  // a word that is longer than a line is broken anywhere
-      const lecture::CodePoint next = lecture::code_point_at(all, at);
+      const CodePoint next = code_point_at(all, at);
       used += columns_of_character(next.value);
       if (used > most) {
         lines.push_back(std::move(line));

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "adapters/formats/lecture/notation.hpp"
+#include "checker/support/characters.hpp"
 #include "src/analysis/draw/layout.hpp"
 #include "src/analysis/draw/renderers.hpp"
 #include "src/support/text/words.hpp"
@@ -38,7 +38,7 @@ class Canvas {
   }
   void write(std::size_t row, std::size_t column, const std::string& text, Style style) {
     for (std::size_t i = 0; i < text.size();) {
-      const lecture::CodePoint next = lecture::code_point_at(text, i);
+      const CodePoint next = code_point_at(text, i);
       const std::string glyph = text.substr(i, next.bytes);
       const std::size_t width = columns_of_character(next.value);
       i += next.bytes;

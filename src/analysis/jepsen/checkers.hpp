@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "adapters/edn/lexer.hpp"
 #include "adapters/formats/jepsen/log.hpp"
+#include "base/edn/lexer.hpp"
 #include "checker/verdict.hpp"
 
 /// Jepsen's checkers for individual workloads, as elle-cli runs them. They read a file's events, not a History. The order of the events

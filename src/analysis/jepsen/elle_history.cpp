@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "checker/explain/describe.hpp"
 #include "checker/history/parts.hpp"
+#include "checker/wording/describe.hpp"
 
 namespace clio {
 namespace {
@@ -58,7 +58,7 @@ struct ImpliedOperation {
 /// processes are new, so that no session orders them. That of a read is named after the real reader, such as process_3.
 History with_implied(const History& history, const std::vector<ImpliedOperation>& implied, Operation like, const std::string& note) {
   HistoryBuilder builder(history.header());
-  builder.header().notes.push_back("operations numbered " + std::to_string(history.size()) + " and above were added by Clio: " + note);
+  add_reader_note(builder.header(), "operations numbered " + std::to_string(history.size()) + " and above were added by Clio: " + note);
   builder.set_timed(history.timed());
   const auto copy_of = [&](OpId op) {
     Operation row = history.at(op);
@@ -265,7 +265,7 @@ History write_orders_alone(const History& history) {
 
 History without_sessions(const History& history) {
   Header header = history.header();
-  header.notes.emplace_back("each transaction is treated as a separate process, because the model does not require session order");
+  add_reader_note(header, "each transaction is treated as a separate process, because the model does not require session order");
   std::size_t op = 0;
   return retold(history, all_operations(history), std::move(header),
                 [&](Operation& row, HistoryBuilder& builder) {

@@ -18,9 +18,9 @@
 #include <tuple>
 
 #include "checker/explain/cause.hpp"
-#include "checker/explain/describe.hpp"
-#include "checker/explain/phrases.hpp"
-#include "checker/explain/words.hpp"
+#include "checker/wording/describe.hpp"
+#include "checker/wording/phrases.hpp"
+#include "checker/wording/words.hpp"
 #include "src/support/text/fitting.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"

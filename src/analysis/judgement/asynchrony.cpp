@@ -5,10 +5,10 @@
 #include <chrono>
 
 #include "adapters/lint.hpp"
-#include "adapters/moved_times.hpp"
-#include "checker/explain/describe.hpp"
+#include "adapters/load/moved_times.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/wording/describe.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio {

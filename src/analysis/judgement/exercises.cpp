@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "checker/explain/describe.hpp"
 #include "checker/textbook/textbook.hpp"
+#include "checker/wording/describe.hpp"
 #include "src/analysis/judgement/asynchrony.hpp"
 #include "src/support/text/words.hpp"
 

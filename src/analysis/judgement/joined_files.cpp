@@ -14,13 +14,13 @@
 #include <stdexcept>
 #include <utility>
 
-#include "adapters/asked_durations.hpp"
 #include "adapters/formats/native/call_line.hpp"
-#include "adapters/input/input_text.hpp"
+#include "adapters/load/asked_durations.hpp"
+#include "adapters/load/weighing.hpp"
 #include "adapters/table/doubts.hpp"
-#include "adapters/text/shell_word.hpp"
-#include "adapters/version_text.hpp"
-#include "adapters/weighing.hpp"
+#include "adapters/versions/version_text.hpp"
+#include "base/files/input_text.hpp"
+#include "base/text/shell_word.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/decimal.hpp"
@@ -265,7 +265,7 @@ class Joiner {
       if (const std::optional<InputError>& lost = header.lost_version)
         builder.header().lost_version = InputError{0, file.path + ":" + std::to_string(lost->line) + ": " + lost->message};
       if (timed_) builder.header().clock_uncertainty = std::max(builder.header().clock_uncertainty, file.scaled(header.clock_uncertainty));
-      for (const Warning& note : notes_of(header)) {
+      for (const Warning& note : header.notes) {
         warnings_.push_back({note.code, file.path + ": " + note.text, note.brief.empty() ? "" : file.path + ": " + note.brief});
       }
       if (!header.cut_off.empty()) warnings_.push_back({"cut-off", file.path + ": " + header.cut_off});
@@ -363,7 +363,7 @@ class Joiner {
         row.value = builder.value(history.value_at(row.value));
         row.expected = builder.value(history.value_at(row.expected));
         if (row.node != kNoNode) row.node = builder.node(history.node_name(row.node));
-        if (row.version) row.version = read_version(version_text(history.header(), *row.version), builder.header());
+        if (row.version) read_version(version_text(history.header(), *row.version), row, builder);
         row.has_ambiguous_version = false;  // the other files may show that an update changed something
         row.call = timed_ ? file.scaled(row.call) : 0;
         row.response = timed_ ? file.scaled(row.response) : kNever;

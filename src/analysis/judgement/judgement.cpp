@@ -6,9 +6,9 @@
 #include <exception>
 #include <new>
 
-#include "adapters/gaps.hpp"
 #include "adapters/lint.hpp"
-#include "adapters/unread_members.hpp"
+#include "adapters/lint/gaps.hpp"
+#include "adapters/lint/unread_members.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/schedule.hpp"
@@ -242,7 +242,7 @@ Judgement judge(std::string path, Result<Loaded, std::vector<InputError>> loaded
   if (loaded->history.empty() && !loaded->history.header().notes.empty()) {  // not an empty file: satisfied would be taken for an answer
     Judgement judgement;
     judgement.path = std::move(path);
-    judgement.error = InputError{.line = 0, .message = "nothing to check: " + loaded->history.header().notes.back()};
+    judgement.error = InputError{.line = 0, .message = "nothing to check: " + loaded->history.header().notes.back().text};
     return judgement;
   }
   auto owned = std::make_unique<const History>(std::move(loaded.value().history));

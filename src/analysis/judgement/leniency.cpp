@@ -6,7 +6,7 @@
 #include <array>
 
 #include "adapters/lint.hpp"
-#include "adapters/lint_tally.hpp"
+#include "adapters/lint/lint_tally.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "adapters/lint.hpp"
-#include "adapters/lint_tally.hpp"
+#include "adapters/lint/lint_tally.hpp"
 #include "adapters/names/hints.hpp"
 #include "checker/history/user_object.hpp"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "adapters/text/digits.hpp"
+#include "base/text/digits.hpp"
 
 namespace clio {
 namespace {

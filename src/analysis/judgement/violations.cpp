@@ -5,7 +5,7 @@
 #include <iterator>
 #include <utility>
 
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/relations/base_relations.hpp"
 #include "checker/support/sort_and_unique.hpp"

@@ -4,8 +4,8 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
-#include "checker/explain/rounded_time.hpp"
 #include "checker/history/duration.hpp"
+#include "checker/wording/rounded_time.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio {

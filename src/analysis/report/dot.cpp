@@ -1,6 +1,6 @@
 #include "src/analysis/report/dot.hpp"
 
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "src/analysis/judgement/violations.hpp"
 #include "src/support/text/palette.hpp"
 #include "src/support/text/words.hpp"

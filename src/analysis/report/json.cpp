@@ -3,8 +3,8 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
-#include "adapters/gaps.hpp"
-#include "adapters/json/shallow_json.hpp"
+#include "adapters/lint/gaps.hpp"
+#include "base/json/shallow_json.hpp"
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"
 #include "src/analysis/judgement/annotations.hpp"

@@ -71,7 +71,7 @@ class OutcomesPrinter {
       if (!column.why_unknown.empty()) out_ << form_.palette.doubtful("; " + count(Answer::unknown) + " unknown: " + column.why_unknown);
       out_ << '\n';
     }
-    for (const std::string& note : history_.header().notes) print_paragraph("note: " + printable(note));
+    for (const Warning& note : history_.header().notes) print_paragraph("note: " + printable(note.text));
     if (const std::string note = note_on_columns(space_, table_); !note.empty()) print_paragraph("note: " + note);
   }
 

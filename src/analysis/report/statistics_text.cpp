@@ -4,7 +4,7 @@
 #include <array>
 
 #include "adapters/lint.hpp"
-#include "checker/explain/rounded_time.hpp"
+#include "checker/wording/rounded_time.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/user_object.hpp"
 #include "src/analysis/report/asynchrony_report.hpp"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "adapters/text/shell_word.hpp"
-#include "checker/explain/describe.hpp"
+#include "base/text/shell_word.hpp"
+#include "checker/wording/describe.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/textbook/textbook.hpp"

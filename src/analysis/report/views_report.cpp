@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "checker/explain/describe.hpp"
 #include "checker/judged_as.hpp"
+#include "checker/wording/describe.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio {

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "src/analysis/draw/sketch.hpp"
 #include "src/analysis/judgement/annotations.hpp"
 #include "src/analysis/judgement/asynchrony.hpp"

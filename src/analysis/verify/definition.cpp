@@ -129,7 +129,7 @@ struct View {
       for (Index p = unit.previous; (step == 's' || step == '+') && p != kNone && !mark[p]; p = f.units[p].previous) add(p);
       for (const Index r : unit.readings) {
         if (step == 'r' || step == '+' || (step == 'e' && f.readings[r].op < f.readings[reader].op)) add(source[r]);
-        for (std::size_t i = 0; step == '+' && !f.row.first_rules && i < f.readings[r].shown.size(); ++i) add(f.unit_of[index(f.readings[r].shown[i])]);
+        for (std::size_t i = 0; step == '+' && i < f.readings[r].shown.size(); ++i) add(f.unit_of[index(f.readings[r].shown[i])]);
       }
       if (step != 'w') return;
       for (const auto& [cell, value] : unit.writes)
@@ -151,7 +151,7 @@ const Row* row_named(std::string_view id) {
 
 Facts::Facts(const History& h, const Row& r, Steps& steps)
     : Footprints(h, {.unknown_cas_read = !r.over_transactions(h) && r.agreed == Row::everyone, .sessions_of_keys = r.per_key, .readings_max = steps.left / 100,
-                     .poll = steps.poll, .no_own_future = r.base == "s" && !r.first_rules}), row(r) {
+                     .poll = steps.poll, .no_own_future = r.base == "s"}), row(r) {
   require(unusable.empty(), unusable);
   require(!replayed() || (r.agreed == Row::everyone && r.sees == "a"), sourceless + "; this model needs to know which write each read saw");
   const bool any_object = r.over_transactions(h) || r.judges == Row::operations || h.object() == Object::register_;

@@ -44,8 +44,8 @@ struct Row {
   std::string_view id, sees, base;
   enum { everyone, each_process, each_read } agreed = everyone;
   enum { operations, register_operations, either, transactions } judges = transactions;
-  bool per_key = false, first_rules = false;  ///< first_rules: without those that came after version 0.5.0
-  [[nodiscard]] bool guards_sessions() const { return !first_rules && judges == either && base == "s"; }
+  bool per_key = false;
+  [[nodiscard]] bool guards_sessions() const { return judges == either && base == "s"; }
   /// Whether the row judges transactions, of this history. A plain operation on a set or list is one.
   [[nodiscard]] bool over_transactions(const History& h) const { return judges == transactions || (judges == either && (h.transactional() || h.object() != Object::register_)); }
 };

@@ -329,7 +329,7 @@ class Reader {
   Index last_read_ = kNone;
 };
 
-std::string checked(const History& recorded, std::string_view text, Steps& steps, std::size_t& line, Rules rules) {
+std::string checked(const History& recorded, std::string_view text, Steps& steps, std::size_t& line) {
   const auto field = [&](std::string_view name) {
     ++line;
     std::string_view words = take(text, '\n');
@@ -348,8 +348,7 @@ std::string checked(const History& recorded, std::string_view text, Steps& steps
   const std::optional<Time> bound = model == "bounded-staleness" ? std::optional(number<Time>(field("staleness"))) : std::nullopt;
   require(!bound || (*bound >= 0 && *bound == history.header().staleness.value_or(*bound) && !history.transactional()), "the staleness bound does not match the history");
   const History moved = bound ? reads_called_earlier(history, *bound) : History();
-  const Row first{row->id, row->sees, row->per_key && row->base == "srt" ? "rt" : row->base, row->agreed, row->judges, row->per_key, true};
-  Reader reader(bound ? moved : history, rules == Rules::first ? first : *row, steps);
+  Reader reader(bound ? moved : history, *row, steps);
   while (!text.empty() && reader.needs_lines()) {
     ++line;
     std::string_view words = take(text, '\n');
@@ -365,12 +364,12 @@ std::string checked(const History& recorded, std::string_view text, Steps& steps
 
 }  // namespace
 
-Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max, const std::function<void()>& poll, Rules rules) {
+Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max, const std::function<void()>& poll) {
   if (history.has_scans()) return {Ruling::refused, 0, "the history has scans, which certificates do not support"};
   std::size_t line = 0;
   try {
     Steps steps{steps_max, poll};
-    return {Ruling::accepted, 0, checked(history, certificate, steps, line, rules)};
+    return {Ruling::accepted, 0, checked(history, certificate, steps, line)};
   } catch (const Answer& stopped) {
     return {stopped.outcome, line, stopped.message};
   } catch (const std::bad_alloc&) {

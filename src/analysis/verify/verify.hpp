@@ -10,9 +10,6 @@ namespace clio::verify {
 
 enum class Ruling : std::uint8_t { accepted, refused, unreadable };
 
-/// `first`: the more lenient rules of version 0.5.0. What they accept is not proved.
-enum class Rules : std::uint8_t { current, first };
-
 struct Answer {
   Ruling outcome;
   std::size_t line;     ///< of the certificate, 1-based; 0: the whole
@@ -25,7 +22,6 @@ inline constexpr std::uint64_t kStepsMax = 10'000'000'000;
 /// Decides whether a certificate (docs/certificates.md) proves its verdict on `history`; of the checker it uses the history alone.
 /// Never throws, whatever the bytes; `steps_max` bounds the work (a step is about a memory access), and a certificate that needs more is refused.
 /// `poll` is called every few thousand steps; what it throws ends the verification and is passed on.
-[[nodiscard]] Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max = kStepsMax, const std::function<void()>& poll = {},
-                            Rules rules = Rules::current);
+[[nodiscard]] Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max = kStepsMax, const std::function<void()>& poll = {});
 
 }  // namespace clio::verify

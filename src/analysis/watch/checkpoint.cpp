@@ -5,10 +5,11 @@
 #include <nlohmann/json.hpp>
 #include <ostream>
 
-#include "adapters/json/shallow_json.hpp"
+#include "base/json/shallow_json.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/running_digest.hpp"
 #include "src/analysis/watch/watch.hpp"
+#include "src/migrations/results.hpp"
 
 namespace clio::watch {
 namespace {
@@ -59,11 +60,12 @@ void Watch::save(std::ostream& out, std::string_view digest) const {
 Result<Watch, std::string> Watch::resume(Settings settings, const std::string& checkpoint) {
   using nlohmann::json;
   std::size_t begin = checkpoint.find('\n');
-  const json head = parse_shallow<json>(checkpoint.substr(0, begin), nullptr, false);
+  json head = parse_shallow<json>(checkpoint.substr(0, begin), nullptr, false);
   if (!head.is_object() || !head.contains("clio_watch")) return Unexpected<std::string>(kBroken);
   if (head["clio_watch"] != kVersion) return Unexpected<std::string>("the checkpoint was written by a different version of clio watch");
   Watch watch(std::move(settings));
   try {
+    migrations::complete_checkpoint(head);
     const json& models = head.at("models");
     std::string asked;
     for (const json& model : models) asked += (asked.empty() ? "" : ",") + model.at("id").get<std::string>();
@@ -77,14 +79,14 @@ Result<Watch, std::string> Watch::resume(Settings settings, const std::string& c
       models[i].at("judged").get_to(standing.judged);
     }
     if (!same) return Unexpected("the checkpoint was written with -m " + asked + "; expected the same models");
-    if (head.value("object", "") != digest_of_script(watch.settings_))
+    if (head.at("object") != digest_of_script(watch.settings_))
       return Unexpected<std::string>(
           "the checkpoint was written with a different --object or a different version of the script; expected the same object and script");
     head.at("position").get_to(watch.position_);
-    watch.saved_digest_ = head.value("digest", "");
+    head.at("digest").get_to(watch.saved_digest_);
     head.at("lines").get_to(watch.lines_);
     head.at("operations").get_to(watch.operations_);
-    watch.gaps_ = head.value("gaps", Gaps{.operations = watch.operations_});  // earlier versions do not say
+    head.at("gaps").get_to(watch.gaps_);
     head.at("horizon").get_to(watch.horizon_);
     head.at("ends_dropped").get_to(watch.ends_dropped_);
     head.at("real_time_limited").get_to(watch.real_time_limited_);

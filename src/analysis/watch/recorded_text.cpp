@@ -8,7 +8,7 @@
 #include <charconv>
 
 #include "adapters/formats/recording/recording.hpp"
-#include "adapters/json/strict_json.hpp"
+#include "base/json/strict_json.hpp"
 #include "checker/support/assert.hpp"
 
 namespace clio::watch {

@@ -13,7 +13,7 @@
 #include <unordered_set>
 #include <vector>
 
-#include "adapters/gaps.hpp"
+#include "adapters/lint/gaps.hpp"
 #include "checker/check.hpp"
 #include "checker/relations/base_relations.hpp"
 #include "src/analysis/judgement/judgement.hpp"
@@ -100,8 +100,7 @@ class Watch {
   [[nodiscard]] std::size_t operations_held() const { return text_.operations(); }
   /// The number of bytes of the recording that were consumed, counting only complete lines.
   [[nodiscard]] std::uint64_t position() const { return position_; }
-  /// After resume(), returns the checkpoint's digest of the recording (see save()). Empty for checkpoints from earlier versions of Clio,
-  /// which have no digest.
+  /// After resume(), returns the checkpoint's digest of the recording (see save()). Empty if the checkpoint has none.
   [[nodiscard]] const std::string& saved_digest() const { return saved_digest_; }
 
   /// Writes a checkpoint from which a later run can resume at position(). `digest` identifies the recording up to that position.

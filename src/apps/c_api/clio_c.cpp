@@ -9,8 +9,8 @@
 #include <stdexcept>
 #include <string>
 
-#include "adapters/input/input_text.hpp"
-#include "adapters/declared_versions.hpp"
+#include "base/files/input_text.hpp"
+#include "adapters/versions/declared_versions.hpp"
 #include "adapters/objects/lua_object.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/process_memory.hpp"

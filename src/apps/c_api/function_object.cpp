@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "adapters/json/strict_json.hpp"
+#include "base/json/strict_json.hpp"
 
 namespace clio {
 namespace {

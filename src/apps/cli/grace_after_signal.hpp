@@ -3,7 +3,7 @@
 #include <atomic>
 #include <chrono>
 
-#include "src/apps/cli/stoppable_thread.hpp"
+#include "src/apps/cli/output/stoppable_thread.hpp"
 #include "src/simulator/runtime/stop_on_signal.hpp"
 
 namespace clio {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "adapters/formats/lecture/program.hpp"
-#include "adapters/input/input_text.hpp"
+#include "base/files/input_text.hpp"
 #include "checker/check.hpp"
 #include "src/analysis/report/outcomes_report.hpp"
 

@@ -11,7 +11,7 @@
 #include <set>
 #include <tuple>
 
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/record/history_of_run.hpp"
 

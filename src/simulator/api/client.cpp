@@ -7,8 +7,8 @@
 #include <istream>
 #include <ostream>
 
-#include "adapters/json/shallow_json.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/json/shallow_json.hpp"
+#include "base/text/utf8.hpp"
 #include "src/simulator/api/exchange.hpp"
 #include "src/simulator/api/rules.hpp"
 

@@ -9,7 +9,7 @@
 #include <cerrno>
 #include <thread>
 
-#include "adapters/systems/timed_socket.hpp"
+#include "base/sockets/timed_socket.hpp"
 #include "src/simulator/runtime/client_process.hpp"
 #include "src/support/text/request_text.hpp"
 #include "src/support/text/secrets.hpp"

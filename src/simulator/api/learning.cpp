@@ -13,7 +13,7 @@
 #include <algorithm>
 #include <set>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/api/questions.hpp"
 #include "src/simulator/api/resemblance.hpp"
 #include "src/simulator/api/rules.hpp"

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <set>
 
-#include "adapters/text/shell_word.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/shell_word.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio::api {

@@ -8,8 +8,9 @@
 #include <iomanip>
 #include <sstream>
 
-#include "adapters/json/shallow_json.hpp"
-#include "adapters/text/shell_word.hpp"
+#include "base/json/shallow_json.hpp"
+#include "base/text/percent.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/support/text/replace_all.hpp"
 #include "src/support/text/request_text.hpp"
 

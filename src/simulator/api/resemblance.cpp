@@ -13,9 +13,6 @@
 namespace clio::api {
 namespace {
 
-/// What a response says about an update. `flagged_success` is a field such as "ok":true, which counts more than any text beside it.
-enum class Claim : std::uint8_t { none, success, flagged_success, failure };
-
 bool is_word(const Token& token) { return token.text.size() > 1 || std::isalnum(static_cast<unsigned char>(token.text.front())) != 0; }
 
 std::string lower_text_at(const Tokens& tokens, std::size_t place) {
@@ -30,59 +27,26 @@ std::optional<std::size_t> value_of_field(const Tokens& tokens, std::size_t plac
   return after_quote(separator + 1);
 }
 
-bool is_success_word(const std::string& word) {
-  static const std::set<std::string> kWords{"accepted", "applied", "committed", "created",    "done",         "ok",      "saved",
-                                            "stored",   "success", "succeeded", "successful", "successfully", "updated", "written"};
-  return kWords.contains(word);
-}
+bool mentions(const Regex& words, const Tokens& response) { return !words.matches_in(boost::to_lower_copy(text_of(response))).empty(); }
 
-Claim claim_of_flags(const Tokens& response) {
-  Claim claim = Claim::none;
-  for (std::size_t i = 0; i < response.size(); ++i) {
-    const std::optional<std::size_t> value = is_success_word(lower_text_at(response, i)) ? value_of_field(response, i) : std::nullopt;
-    const std::string flag = value ? lower_text_at(response, *value) : "";
-    if (flag == "false" || flag == "0") return Claim::failure;
-    if (flag == "true" || flag == "1") claim = Claim::flagged_success;
-  }
-  return claim;
-}
-
-Claim claim_of(const Tokens& response) {
-  if (const Claim claim = claim_of_flags(response); claim != Claim::none) return claim;
-  Claim claim = Claim::none;
-  for (std::size_t i = 0; i < response.size(); ++i) {
-    const std::string word = lower_text_at(response, i);
-    if (word == "not" || word == "only" || word.starts_with("not_") || word.starts_with("no_")) return Claim::failure;
-    const bool is_json_field = value_of_field(response, i) && lower_text_at(response, i + 1) == "\"";
-    if (is_success_word(word) && !is_json_field) claim = Claim::success;
-  }
-  return claim;
+bool has_error_status(Protocol protocol, const Tokens& response) {
+  const std::string first = lower_text_at(response, 0);
+  if (protocol == Protocol::http) return !first.starts_with('2') || first == "202";
+  if (protocol == Protocol::command) return lower_text_at(response, 1) != "0";
+  return protocol == Protocol::resp && first == "-";
 }
 
 /// True if the response as a whole is an error or a deferred result, and does not merely mention one, as in a warning.
 bool declares_error(Protocol protocol, const Tokens& response) {
-  static const std::set<std::string> kDeferred{"pending", "queued", "redirect"};
-  if (!looks_like_error(protocol, response)) return false;
+  static const Regex kDeferred(R"(\b(pending|queued|redirect)\b)");
+  if (has_error_status(protocol, response)) return true;
+  if (!has_error_word(response)) return false;
   const std::size_t body = status_length(protocol);
-  if (!has_error_word(response) || claim_of_flags(response) == Claim::failure) return true;
-  if (looks_like_error(protocol,
-                       Tokens(response.begin(), response.begin() + static_cast<std::ptrdiff_t>(std::min(body + 1, response.size())))))
-    return true;
   for (std::size_t i = body; i < response.size(); ++i) {
-    const bool is_error_field = is_error_word(response[i]) && value_of_field(response, i);
-    if (is_error_field || kDeferred.contains(lower_text_at(response, i))) return true;
+    const bool is_prominent = i == body || value_of_field(response, i);  // the first word, or the name of a field
+    if (is_prominent && is_error_word(response[i])) return true;
   }
-  return false;
-}
-
-bool has_other_code(const Tokens& rule, const Tokens& response) {
-  for (std::size_t i = 0; i < rule.size(); ++i) {
-    for (std::size_t j = 0; is_status_code(rule, i) && j < response.size(); ++j) {
-      const bool is_same_field = is_status_code(response, j) && field_of(response, j) == field_of(rule, i);
-      if (is_same_field && response[j].text != rule[i].text) return true;
-    }
-  }
-  return false;
+  return mentions(kDeferred, response);
 }
 
 /// True if the response only adds to the rule, for example a header or a field.
@@ -92,6 +56,14 @@ bool extends(const Tokens& rule, const Tokens& response) {
     if (is_word(token)) spread.insert(spread.end(), {token, {"{any}"}});
   }
   return match(spread, response).has_value();
+}
+
+bool shortens(const Tokens& rule, const Tokens& response) {
+  return !response.empty() && is_beginning_of(rule, response) && std::ranges::count(rule, "{any}", &Token::text) == 0;
+}
+
+Tokens body_of(Protocol protocol, const Tokens& response) {
+  return {response.begin() + static_cast<std::ptrdiff_t>(std::min(response.size(), status_length(protocol))), response.end()};
 }
 
 /// True if the response differs only in a field that does not state the outcome, and has the same word in another field.
@@ -127,15 +99,22 @@ Tokens with_value(Tokens rule, const Tokens& replacement, std::ptrdiff_t quotes 
 }  // namespace
 
 bool looks_like_error(Protocol protocol, const Tokens& response) {
-  const std::string first = lower_text_at(response, 0);
-  if (protocol == Protocol::http && (!first.starts_with('2') || first == "202")) return true;
-  if (protocol == Protocol::command && lower_text_at(response, 1) != "0") return true;
-  return (protocol == Protocol::resp && first == "-") || has_error_word(response);
+  return has_error_status(protocol, response) || has_error_word(response);
 }
 
 bool has_same_status(Protocol protocol, const Tokens& rule, const Tokens& response) {
   const std::size_t length = status_length(protocol);
   return length == 0 || lower_text_at(rule, length - 1) == lower_text_at(response, length - 1);
+}
+
+bool has_other_code(const Tokens& rule, const Tokens& response) {
+  for (std::size_t i = 0; i < rule.size(); ++i) {
+    for (std::size_t j = 0; is_status_code(rule, i) && j < response.size(); ++j) {
+      const bool is_same_field = is_status_code(response, j) && field_of(response, j) == field_of(rule, i);
+      if (is_same_field && response[j].text != rule[i].text) return true;
+    }
+  }
+  return false;
 }
 
 bool is_error_code(const Tokens& response, std::size_t place) {
@@ -145,15 +124,14 @@ bool is_error_code(const Tokens& response, std::size_t place) {
 }
 
 bool resembles_acknowledgement(Protocol protocol, const Tokens& rule, const Tokens& response) {
-  const Claim claim = claim_of(response);
-  if (claim == Claim::failure || has_other_code(rule, response) || declares_error(protocol, response)) return false;
-  if (claim == Claim::flagged_success) return true;
-  if (has_error_word(response)) return false;
-  if (claim == Claim::success || has_only_status(protocol, response)) return true;
-  const Tokens body(rule.begin() + static_cast<std::ptrdiff_t>(std::min(rule.size(), status_length(protocol))), rule.end());
-  const bool is_shortened_rule =
-      !response.empty() && is_beginning_of(rule, response) && std::ranges::count(rule, "{any}", &Token::text) == 0;
-  return extends(body, response) || is_shortened_rule || differs_in_one_field(rule, response);
+  static const std::string kWords = R"(\b(accepted|applied|committed|created|done|ok|saved|stored|succe\w+|updated|written)\b)";
+  static const Regex kFalseFlag(kWords + R"re("?\s*[:=]\s*"?(false|0)\b)re"), kTrueFlag(kWords + R"re("?\s*[:=]\s*"?(true|1)\b)re");
+  static const Regex kSuccess(kWords + R"((?!":))"), kNegation(R"(\b(not\b|only\b|not_|no_))");
+  if (declares_error(protocol, response) || has_other_code(rule, response) || mentions(kFalseFlag, response)) return false;
+  if (mentions(kTrueFlag, response)) return true;
+  if (has_error_word(response) || mentions(kNegation, response)) return false;
+  if (mentions(kSuccess, response) || has_only_status(protocol, response)) return true;
+  return extends(body_of(protocol, rule), response) || shortens(rule, response) || differs_in_one_field(rule, response);
 }
 
 bool resembles_value(Protocol protocol, const Tokens& response) {
@@ -165,13 +143,13 @@ bool resembles_missing(Protocol protocol, const Tokens& rule, const Tokens& resp
   static const Regex kOfCluster("(^|[^a-z])(leader|primary|master|quorum|majority|follower|peer|node|cluster|route|host|upstream|lease)");
   static const Regex kAbsence(
       R"(not.?(found|exist|present|set)|n't exist|no.?(such|data|value|entry|key)|unknown.?key|\b(missing|absent|gone|deleted|nil)\b)");
-  const std::string text = boost::to_lower_copy(text_of(response)), status = lower_text_at(response, 0);
-  const auto mentions = [&](const Regex& words) { return !words.matches_in(text).empty(); };
-  if (mentions(kOfData) && mentions(kAbsence)) return true;
-  if (mentions(kOfCluster) || (protocol == Protocol::http && status.starts_with('5'))) return false;
+  if (mentions(kOfData, response) && mentions(kAbsence, response)) return true;
+  if (mentions(kOfCluster, response)) return false;
+  if (protocol != Protocol::http) return mentions(kAbsence, response);
+  const std::string status = lower_text_at(response, 0);
+  if (status.starts_with('5')) return false;
   const bool has_status_of_rule = status != "200" && has_same_status(protocol, rule, response);
-  return mentions(kAbsence) ||
-         (protocol == Protocol::http && (has_status_of_rule || status == "204" || status == "404" || status == "410"));
+  return has_status_of_rule || status == "204" || status == "404" || status == "410" || mentions(kAbsence, response);
 }
 
 bool has_damaged_value(Protocol protocol, const Tokens& rule, const Tokens& response) {

@@ -3,13 +3,16 @@
 #include "src/simulator/api/api.hpp"
 #include "src/simulator/api/pattern.hpp"
 
-// Ignoring a success can hide a violation. These functions recognise the responses that match no rule, but may still report one.
+// Ignoring a result can hide a violation, so Clio asks for a rule for each unmatched response that does not look like an error. These
+// functions recognise errors, and the results that may hide among errors and among the rejections that the probe has seen.
 namespace clio::api {
 
 /// True for an error, a redirect, or a deferred result such as "202" or "queued". Such a response never acknowledges a write.
 [[nodiscard]] bool looks_like_error(Protocol protocol, const Tokens& response);
 /// True if both have the same HTTP status or exit status, or the protocol has neither.
 [[nodiscard]] bool has_same_status(Protocol protocol, const Tokens& rule, const Tokens& response);
+/// True if a field such as "code" has another value in the response than in the rule.
+[[nodiscard]] bool has_other_code(const Tokens& rule, const Tokens& response);
 /// True if another number at this place is an error code, and not a counter that has changed. In "OK 3", it is a counter.
 [[nodiscard]] bool is_error_code(const Tokens& response, std::size_t place);
 

@@ -11,8 +11,9 @@
 #include <charconv>
 #include <set>
 
-#include "adapters/json/shallow_json.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/json/shallow_json.hpp"
+#include "base/text/utf8.hpp"
+#include "checker/support/hex.hpp"
 
 namespace clio::api {
 namespace {
@@ -29,7 +30,7 @@ std::string one_line(std::string_view bytes) {
     if (c == ' ' || c == '\t' || c == '\r' || c == '\n') {
       if (!text.empty() && text.back() != ' ') text += ' ';
     } else if (c < ' ' || c == 0x7f || (c > 0x7f && !is_utf8)) {
-      text += {'<', "0123456789ABCDEF"[c / 16], "0123456789ABCDEF"[c % 16], '>'};
+      text += "<" + hex_digits(c, 2) + ">";
     } else {
       text += static_cast<char>(c);
     }

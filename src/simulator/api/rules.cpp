@@ -60,7 +60,9 @@ bool RuleSet::may_be_success(Kind kind, const Tokens& tokens, const Response& re
 Interpretation RuleSet::of_unmatched(Kind kind, const Tokens& tokens, const Response& response) const {
   const bool is_unframed = response.state == Response::State::unframed;
   const bool may_be_cut = is_unframed && response.lines == 0;
-  const auto is_continued_by = [&](const Rule& rule) { return is_unframed && is_beginning_of(rule.pattern, tokens); };
+  const auto is_continued_by = [&](const Rule& rule) {
+    return is_unframed && is_beginning_of(rule.pattern, tokens) && !match(rule.pattern, tokens);
+  };
   const auto truncations = std::ranges::count_if(of_kind(kind), is_continued_by);
   if (may_be_cut && truncations > 0) return {};
   // A crash can also end a response after a whole line, such as a greeting with which several rules begin.
@@ -76,9 +78,14 @@ Interpretation RuleSet::of_unmatched(Kind kind, const Tokens& tokens, const Resp
     if (std::optional<Interpretation> near = as_near_match(rule, tokens, may_be_cut)) return *std::move(near);
   }
   const std::optional<Meaning> resembled = truncations == 0 ? success_resembled_by(kind, tokens) : std::nullopt;
-  if (!resembled) return {.unmatched = looks_like_error(protocol_, tokens) ? "" : suggested_rule(tokens)};
-  const char* const doubt = resembled == Meaning::missing ? run::kLikeMissing : run::kLikeSuccess;
-  return {.unmatched = suggested_rule(tokens), .changed_field = doubt, .resembled = resembled};
+  if (resembled) {
+    const char* const doubt = resembled == Meaning::missing ? run::kLikeMissing : run::kLikeSuccess;
+    return {.unmatched = suggested_rule(tokens), .changed_field = doubt, .resembled = resembled};
+  }
+  const auto contradicts = [&](const Rule& rule) { return rule.meaning < Meaning::rejected && has_other_code(rule.pattern, tokens); };
+  if (looks_like_error(protocol_, tokens) || std::ranges::any_of(of_kind(kind), contradicts)) return {};
+  const bool may_be_result = truncations == 0 && kind != Kind::cas;
+  return {.unmatched = suggested_rule(tokens), .changed_field = may_be_result ? run::kNotAnError : ""};
 }
 
 /// Returns nullopt unless only numbers or node names differ from the rule.

@@ -11,7 +11,7 @@
 
 #include "checker/history/history.hpp"
 #include "src/simulator/run/coverage.hpp"
-#include "src/simulator/run/scenario.hpp"
+#include "src/simulator/scenario/scenario.hpp"
 
 namespace clio {
 

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "adapters/text/terminal_escapes.hpp"
+#include "base/text/terminal_escapes.hpp"
 
 namespace clio {
 

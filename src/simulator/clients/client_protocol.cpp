@@ -6,8 +6,8 @@
 
 #include "adapters/formats/native/careful_line.hpp"
 #include "adapters/formats/native/line.hpp"
-#include "adapters/json/strict_json.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/json/strict_json.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio {
 namespace {

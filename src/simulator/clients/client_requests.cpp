@@ -5,8 +5,8 @@
 #include <charconv>
 #include <utility>
 
-#include "adapters/gaps.hpp"
-#include "adapters/text/utf8.hpp"
+#include "adapters/lint/gaps.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/history/updates.hpp"
 #include "src/simulator/run/in_history.hpp"
 

@@ -17,7 +17,7 @@
 #include <system_error>
 #include <utility>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/support/listed.hpp"
 #include "src/simulator/clients/catching_up.hpp"
 #include "src/simulator/clients/client_sessions.hpp"
@@ -27,8 +27,8 @@
 #include "src/simulator/clients/opening_reads.hpp"
 #include "src/simulator/clients/operation_log.hpp"
 #include "src/simulator/clients/rejoining.hpp"
-#include "src/simulator/run/plan_runner.hpp"
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/scenario/plan_runner.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/support/text/joined.hpp"
 
 namespace clio {

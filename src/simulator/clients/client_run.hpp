@@ -22,8 +22,8 @@
 #include "src/simulator/run/finding.hpp"
 #include "src/simulator/run/observed.hpp"
 #include "src/simulator/run/round_account.hpp"
-#include "src/simulator/run/scenario.hpp"
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/scenario/scenario.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/simulator/run/trace.hpp"
 #include "src/simulator/runtime/runtime.hpp"
 
@@ -44,7 +44,7 @@ struct ServerExit {
   std::vector<ServerExit> repeats = {};  ///< as in run::Finding
   std::string fatal_line = {};  ///< likewise
   std::vector<run::Frame> frames = {};  ///< likewise
-  std::string released_line = {};  ///< likewise
+  std::string crash_report_line = {};  ///< likewise
   std::vector<std::string> errors = {};  ///< the lines that `fatal_line` joins
 
   /// "server of n1 exited with status 1 at 1250 ms".
@@ -95,8 +95,8 @@ void add_repeat(Failure& first, Failure later, std::string Failure::*sentence) {
   if (first.repeats.size() > kRepeatsMax) return;
   const auto has_its_line = [&](const Failure& one) { return one.line == later.line && one.fatal_line == later.fatal_line; };
   if (has_its_line(first) || std::ranges::any_of(first.repeats, has_its_line)) return;
-  if constexpr (requires { later.released_line; }) {
-    if (first.repeats.size() == kRepeatsMax) later.released_line.clear();
+  if constexpr (requires { later.crash_report_line; }) {
+    if (first.repeats.size() == kRepeatsMax) later.crash_report_line.clear();
   }
   if (first.repeats.size() == kRepeatsMax)
     later.*sentence = later.fatal_line = later.line = "the run has more than " + std::to_string(kRepeatsMax) + " similar ones, so the rest is not kept";
@@ -235,7 +235,7 @@ struct ClientRunHooks {
   /// Whether each session reads each key before the history, whatever its plan is.
   bool reads_all_keys = false;
   /// Called right before the history, without a time, and then at the times that it returns. It may change the scenario, as far as
-  /// src/simulator/run/same_past.hpp allows.
+  /// src/simulator/swarm/same_past.hpp allows.
   std::function<std::optional<run::Time>(std::optional<run::Time> now)> at_moment = {};
   /// Reads the recording as it is now; nothing if that fails. If it is set, the closing reads are repeated until they show everything. Only
   /// the end tells which of them are final, so the recording then has no marks, and the result lists them.

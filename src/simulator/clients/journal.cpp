@@ -5,7 +5,7 @@
 #include <system_error>
 #include <utility>
 
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 
 namespace clio {
 

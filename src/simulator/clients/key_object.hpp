@@ -4,7 +4,7 @@
 #include <string>
 
 #include "adapters/objects/object_workload.hpp"
-#include "src/simulator/run/scenario.hpp"
+#include "src/simulator/scenario/scenario.hpp"
 
 namespace clio {
 

@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
-#include "adapters/text/utf8.hpp"
-#include "src/simulator/run/time_units.hpp"
+#include "base/text/utf8.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio {

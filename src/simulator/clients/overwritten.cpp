@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <map>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "src/simulator/clients/found_before.hpp"
 
 namespace clio {

@@ -39,7 +39,7 @@ run::Finding finding_of(const ServerExit& exit, const Shown& shown) {
                        .ends_run = exit.for_good,
                        .fatal_line = shown(exit.fatal_line),
                        .frames = shown_frames(exit.frames, shown),
-                       .released_line = shown(exit.released_line)};
+                       .crash_report_line = shown(exit.crash_report_line)};
   for (const std::string& line : exit.errors) finding.quotes.push_back({exit.at, line});
   for (const ServerExit& repeat : exit.repeats) finding.repeats.push_back(finding_of(repeat, shown));
   return finding;

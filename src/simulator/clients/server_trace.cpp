@@ -5,7 +5,7 @@
 #include <map>
 #include <ostream>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "src/simulator/runtime/log_secrets.hpp"
 #include "src/simulator/runtime/server_log.hpp"
 #include "src/support/text/words.hpp"

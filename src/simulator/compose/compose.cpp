@@ -7,7 +7,7 @@
 #include <cmath>
 #include <filesystem>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/compose/services.hpp"
 #include "src/simulator/runtime/command_output.hpp"
 #include "src/support/text/regex.hpp"

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "src/simulator/run/cluster.hpp"
+#include "src/simulator/scenario/cluster.hpp"
 #include "src/support/text/regex.hpp"
 
 namespace clio::compose {

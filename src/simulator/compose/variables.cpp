@@ -9,7 +9,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "adapters/json/configuration_text.hpp"
+#include "base/json/configuration_text.hpp"
 #include "src/support/text/regex.hpp"
 #include "src/support/text/replace_all.hpp"
 

@@ -16,7 +16,7 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/images/saved_images.hpp"
 #include "src/simulator/runtime/command_output.hpp"
 #include "src/support/text/words.hpp"
@@ -139,7 +139,7 @@ void add_to_cache(const fs::path& folder, const std::string& id, const std::vect
   const fs::path draft = folder.string() + ".draft";
   fs::remove_all(draft);
   fs::create_directory(draft);
-  fs::permissions(draft, fs::perms::owner_all);  // an image may contain secrets and world-writable directories
+  fs::permissions(draft, fs::perms::owner_all);  // an image may contain secrets and profile-writable directories
   try {
     fill_draft(draft, id, archives);
   } catch (const std::runtime_error&) {

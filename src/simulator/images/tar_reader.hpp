@@ -4,10 +4,13 @@
 
 #include <cstdint>
 #include <ctime>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+struct archive;
 
 namespace clio::images {
 
@@ -25,9 +28,6 @@ class TarReader {
   explicit TarReader(const std::string& file);
   /// Reads the archive that is the current entry of `outer`, which must outlive this object.
   explicit TarReader(TarReader* outer);
-  ~TarReader();
-  TarReader(const TarReader&) = delete;
-  TarReader& operator=(const TarReader&) = delete;
 
   /// Moves to the next entry. Returns nullopt at the end of the archive.
   [[nodiscard]] std::optional<Entry> next();
@@ -38,7 +38,7 @@ class TarReader {
   TarReader();
   [[noreturn]] void fail() const;
 
-  void* archive_;
+  std::unique_ptr<archive, int (*)(archive*)> archive_;
   std::vector<char> buffer_ = std::vector<char>(std::size_t{1} << 18);
 };
 

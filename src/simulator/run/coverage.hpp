@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "adapters/gaps.hpp"
-#include "src/simulator/run/fault_effects.hpp"
+#include "adapters/lint/gaps.hpp"
+#include "src/simulator/faults/fault_effects.hpp"
 
 namespace clio::run {
 
@@ -69,6 +69,8 @@ inline constexpr const char* kUninterrupted = "uninterrupted";
 /// Keys of Coverage::changed_fields that name no field: a read returned a value that no client wrote, a response resembles an
 /// acknowledgement or a value in another way, and the response to a read may mean that the key is missing.
 inline constexpr const char *kOtherValue = "{value}", *kLikeSuccess = "{success}", *kLikeMissing = "{missing}";
+/// The key of Coverage::changed_fields for any other unmatched response that does not look like an error.
+inline constexpr const char* kNotAnError = "{result}";
 /// The key of Coverage::left_out for the reads of missing keys, if the built-in client cannot recognise them.
 inline constexpr const char* kMissingKeys = "read of a missing key";
 /// The key of Coverage::left_out if the built-in client reads only from the primary.
@@ -88,7 +90,7 @@ struct Coverage {
   /// Coverage::operations, but not in NodeCoverage::operations.
   enum class Outcome : std::uint8_t { none, refused, ok };
 
-  std::uint64_t runs = 0;  ///< 0 means that coverage is unknown, as in the results of earlier versions
+  std::uint64_t runs = 0;  ///< 0 means that coverage is unknown
   /// The number of runs in which no update succeeded. Runs that failed because the store did not recover from the faults are not counted.
   std::uint64_t quiet_runs = 0;
   ByName<Share> operations = {};                ///< by kind of operation; a transaction counts as a single "txn"

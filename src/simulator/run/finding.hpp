@@ -9,7 +9,7 @@
 
 #include "src/simulator/run/ending.hpp"
 #include "src/simulator/run/frame.hpp"
-#include "src/simulator/run/ids.hpp"
+#include "src/simulator/scenario/ids.hpp"
 
 namespace clio::run {
 
@@ -72,8 +72,8 @@ struct Finding {
   /// The stack trace, innermost frame first. Secondary frames follow it: those inside installed Python packages, and those of other errors
   /// that the program logged just before it exited.
   std::vector<Frame> frames = {};
-  /// If a server exited: `fatal_line` as Clio 0.6 computed it, so that `known` entries written for that version still match.
-  std::string released_line = {};
+  /// If a server exited: the last crash report in its log with its source location, or else its last line. `known` entries match it too.
+  std::string crash_report_line = {};
   /// For a hang whose `code` covers several causes: the id of the step that did not complete, such as "not-listening". `known` entries
   /// match it, so never change an id.
   std::string step = {};
@@ -104,6 +104,8 @@ inline constexpr const char* kNotBegun = "not-begun";
 inline constexpr const char* kNotBack = "a node has not come back";
 /// The code of the warning that a swarm's calibration received no response.
 inline constexpr const char* kSurveyUnanswered = "survey-unanswered";
+/// The codes of warnings that a replay does not get the inputs of the original run. Their brief form names the difference.
+inline constexpr const char *kInputChanged = "input-changed", *kProcessorChanged = "processor-changed";
 /// The code of the warning that the servers cannot be snapshotted.
 inline constexpr const char* kNoSnapshot = "no-snapshot";
 /// The code of the warning that a server wrote a file outside its directory.

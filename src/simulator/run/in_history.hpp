@@ -3,7 +3,7 @@
 #include <span>
 
 #include "checker/history/history.hpp"
-#include "src/simulator/run/fault.hpp"
+#include "src/simulator/scenario/fault.hpp"
 
 // Converts the operations and faults of a run to their representation in a history.
 namespace clio::run {

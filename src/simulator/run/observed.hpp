@@ -1,6 +1,6 @@
 #pragma once
 
-#include "src/simulator/run/ids.hpp"
+#include "src/simulator/scenario/ids.hpp"
 
 namespace clio::run {
 

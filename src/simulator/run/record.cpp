@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
-#include "src/simulator/run/world.hpp"
+#include "src/simulator/swarm/fault_profile.hpp"
 
 namespace clio::run {
 

@@ -16,7 +16,7 @@
 #include "src/simulator/run/finding.hpp"
 #include "src/simulator/run/observed.hpp"
 #include "src/simulator/run/round_account.hpp"
-#include "src/simulator/run/scenario.hpp"
+#include "src/simulator/scenario/scenario.hpp"
 
 namespace clio::run {
 

@@ -2,7 +2,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "adapters/json/strict_json.hpp"
+#include "base/json/strict_json.hpp"
 #include "src/simulator/run/coverage_json.hpp"
 #include "src/simulator/run/record.hpp"
 
@@ -34,7 +34,7 @@ struct adl_serializer<clio::run::NodeSet> {
 }  // namespace nlohmann
 
 namespace clio {
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Warning, code, text)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Warning, code, text, brief)
 }  // namespace clio
 
 namespace clio::run {
@@ -43,10 +43,7 @@ static void to_json(nlohmann::json& to, const Fault& fault) {
   Fault::fields(fault, [&](const char* name, const auto& member) { to[name] = member; });
 }
 static void from_json(const nlohmann::json& from, Fault& fault) {
-  Fault::fields(fault, [&](const char* name, auto& member) {
-    const bool is_optional = std::string_view(name) == "lost_to";  // 0.7.0 did not write it
-    if (!is_optional || from.contains(name)) from.at(name).get_to(member);
-  });
+  Fault::fields(fault, [&](const char* name, auto& member) { from.at(name).get_to(member); });
 }
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HeldThread, fault, from, to, place)
@@ -61,21 +58,16 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Contacts, asked, heard, last_heard)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ending, kind, number, why)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Frame, function, place)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, grade, code, what, output, ending, model, remark, calls, at, keeps, line, ends_run, repeats,
-                                   fatal_line, frames, released_line, step, follows_another, is_assertion, echo_of)
+                                   fatal_line, frames, crash_report_line, step, follows_another, is_assertion, echo_of)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, invoked, schedule, choices, healed_at, findings, remarks, coverage, rounds, observed,
-                                   log_patterns, held, contacts)
+                                   log_patterns, held, contacts, message_faults)
 
 void write_record(const std::filesystem::path& file, const RunRecord& record) {
-  nlohmann::json json = record;
-  json["message_faults"] = record.message_faults;
-  std::ofstream(file) << json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  std::ofstream(file) << nlohmann::json(record).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
 std::optional<RunRecord> read_record(const std::filesystem::path& file) try {
-  const nlohmann::json json = nlohmann::json::parse(std::ifstream(file));
-  auto record = json.get<RunRecord>();
-  record.message_faults = json.value("message_faults", record.message_faults);  // 0.7.0 did not write them
-  return record;
+  return nlohmann::json::parse(std::ifstream(file)).get<RunRecord>();
 } catch (const std::exception&) {
   return std::nullopt;
 }

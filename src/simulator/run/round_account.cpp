@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "checker/support/listed.hpp"
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/support/text/joined.hpp"
 
 namespace clio::run {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "src/simulator/run/fault.hpp"
+#include "src/simulator/scenario/fault.hpp"
 
 namespace clio::run {
 

@@ -1,9 +1,11 @@
 #include "src/simulator/run/trace.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/hex.hpp>
 #include <cstdio>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
+#include "checker/history/value.hpp"
 #include "src/support/text/joined.hpp"
 
 namespace clio::run {
@@ -27,7 +29,7 @@ class TraceMembers {
     const auto is_control = [](unsigned char byte) { return byte < ' ' && byte != '\t' && byte != '\r' && byte != '\n'; };
     if (std::none_of(all.begin(), all.end(), is_control) && !first_invalid_utf8(all)) return string("body", all);
     open("hex") += '"';
-    for (const char byte : all) (out_ += kHexDigits[(byte >> 4) & 15]) += kHexDigits[byte & 15];
+    boost::algorithm::hex_lower(all, std::back_inserter(out_));
     out_ += '"';
   }
   void token(const Token& token) {
@@ -36,8 +38,6 @@ class TraceMembers {
   }
 
  private:
-  static constexpr std::string_view kHexDigits = "0123456789abcdef";
-
   std::string& open(std::string_view name) {
     if (out_.back() != '{') out_ += ',';
     return ((out_ += '"') += name) += "\":";
@@ -87,16 +87,7 @@ std::string_view name_of(TraceEvent::What what) {
 }
 
 std::string json_string(std::string_view text) {
-  std::string out = "\"";
-  for (const char c : text) {
-    if (c == '"' || c == '\\') (out += '\\') += c;
-    else if (static_cast<unsigned char>(c) < 0x20) {
-      char escape[8];
-      std::snprintf(escape, sizeof escape, "\\u%04x", static_cast<unsigned>(c));
-      out += escape;
-    } else out += c;
-  }
-  return out += '"';
+  return Value(std::string(text)).to_json();
 }
 
 std::string json_of(const TraceEvent& event) {

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "src/simulator/run/ids.hpp"
+#include "src/simulator/scenario/ids.hpp"
 
 namespace clio::run {
 

@@ -9,7 +9,7 @@
 #include <tuple>
 #include <vector>
 
-#include "src/simulator/run/ids.hpp"
+#include "src/simulator/scenario/ids.hpp"
 
 namespace clio {
 namespace tracer {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "src/simulator/tracer/crash_stack.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/masked_line.hpp"

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "src/simulator/run/frame.hpp"
-#include "src/simulator/run/ids.hpp"
 #include "src/simulator/runtime/logged_frames.hpp"
+#include "src/simulator/scenario/ids.hpp"
 
 namespace clio {
 

@@ -11,7 +11,7 @@
 #include <ranges>
 #include <set>
 
-#include "adapters/text/plain_text.hpp"
+#include "base/text/plain_text.hpp"
 #include "src/support/text/masked_line.hpp"
 
 namespace clio {
@@ -71,7 +71,7 @@ std::string_view nested_error_in(std::string_view text) {
 struct NestedErrors {
   enum class State : std::uint8_t { outside, in_properties, before_value, before_frame };
   State state = State::outside;
-  std::vector<std::string> lines = {};  ///< gate/released_wording.cpp recognises them by their beginning
+  std::vector<std::string> lines = {};
   std::vector<run::Frame> frames = {};  ///< the innermost frame of each error
 
   void take(const std::string& line) {

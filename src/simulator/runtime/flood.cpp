@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "src/simulator/run/time_units.hpp"
 #include "src/simulator/runtime/traffic_text.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 
 namespace clio {
 

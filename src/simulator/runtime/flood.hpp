@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "src/simulator/run/ids.hpp"
+#include "src/simulator/scenario/ids.hpp"
 
 namespace clio {
 

@@ -1,5 +1,5 @@
 // An exit is named by all its final error lines and their stacks. They end with the best evidence: a signal that the simulator has seen,
-// a report such as a panic, or the last line. Released entries of `known` match that evidence alone, so its choice must not change.
+// a report such as a panic, or the last line. Stored entries of `known` may match that evidence alone, so its choice must not change.
 //
 // Tested by tests/simulator/servers/crash_reason_test.cpp, and tests/testing/gate/exits_test.cpp and crashes_test.cpp.
 #include "src/simulator/runtime/last_words.hpp"
@@ -58,7 +58,7 @@ void LastWords::take(const tracer::DeadlySignal& signal, run::Time now) {
   if (death.lines.empty()) death.lines = {death.line};
   for (std::size_t i = 0; i < std::min(signal.frames.size(), 2 * run::kFramesOfIdentity); ++i) {
     const auto& [function, place, has_indexed_line] = signal.frames[i];
-    // Version 0.6 did not see an inlined function without the index, so the stacks of its entries lack that frame.
+    // An inlined function that the index does not list is not part of the identity, so that `known` entries can omit it.
     const bool is_further = function.empty() && !has_indexed_line && place.find(':') != std::string::npos;
     if (death.frames.size() < run::kFramesOfIdentity) (is_further ? death.further_frames : death.frames).push_back({function, place});
     death.lines.push_back("    at " + (function.empty() ? "an unnamed function" : function) + " (" + place + ")");

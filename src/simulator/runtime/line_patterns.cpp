@@ -9,7 +9,7 @@
 #include <memory>
 #include <string_view>
 
-#include "adapters/text/terminal_escapes.hpp"
+#include "base/text/terminal_escapes.hpp"
 #include "src/simulator/runtime/crash_reason.hpp"
 
 namespace clio {

@@ -4,7 +4,7 @@
 // Tested by tests/simulator/servers/log_rules_test.cpp and tests/testing/gate/log_rules_test.cpp.
 #include "src/simulator/runtime/log_rules.hpp"
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/support/decimal.hpp"
 #include "checker/support/number_text.hpp"
 

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "checker/history/warning.hpp"
-#include "src/simulator/run/ids.hpp"
 #include "src/simulator/runtime/line_patterns.hpp"
+#include "src/simulator/scenario/ids.hpp"
 
 namespace clio {
 

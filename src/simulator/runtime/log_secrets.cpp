@@ -5,8 +5,8 @@
 #include <cctype>
 #include <string_view>
 
-#include "adapters/text/shell_word.hpp"
-#include "adapters/text/terminal_escapes.hpp"
+#include "base/text/shell_word.hpp"
+#include "base/text/terminal_escapes.hpp"
 #include "src/support/text/secrets.hpp"
 
 namespace clio {

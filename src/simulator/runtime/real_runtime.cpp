@@ -23,7 +23,7 @@
 #include <map>
 #include <thread>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
 #include "src/simulator/run/finding.hpp"
 #include "src/simulator/runtime/client_process.hpp"

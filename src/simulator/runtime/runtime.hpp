@@ -12,11 +12,11 @@
 
 #include "checker/history/warning.hpp"
 #include "checker/support/result.hpp"
+#include "src/simulator/faults/network.hpp"
 #include "src/simulator/run/ending.hpp"
-#include "src/simulator/run/network.hpp"
-#include "src/simulator/run/scenario.hpp"
 #include "src/simulator/run/trace.hpp"
 #include "src/simulator/runtime/stop_on_signal.hpp"
+#include "src/simulator/scenario/scenario.hpp"
 #include "src/simulator/tracer/containers.hpp"
 #include "src/simulator/tracer/deadly_signal.hpp"
 #include "src/simulator/tracer/machines.hpp"
@@ -180,9 +180,9 @@ class Runtime {
   [[nodiscard]] virtual std::vector<Warning> remarks() const = 0;
 };
 
-/// Ranks for Runtime::planned_at(). A stop for `clio debug` (visit.hpp) comes first, and a change of seed second. Faults use the ranks from
-/// kRanksOfFaults upwards, and client sessions use those from kRanksOfSessions upwards.
-inline constexpr std::uint32_t kRankOfVisit = 0, kRankOfReseed = 1, kRanksOfFaults = 2, kRanksOfSessions = 1U << 30;
+/// Ranks for Runtime::planned_at(). A stop for `clio debug` (debugger_stop.hpp) comes first, and a change of seed second. Faults use the
+/// ranks from kRanksOfFaults upwards, and client sessions use those from kRanksOfSessions upwards.
+inline constexpr std::uint32_t kRankOfStop = 0, kRankOfReseed = 1, kRanksOfFaults = 2, kRanksOfSessions = 1U << 30;
 
 /// Creates a runtime that runs programs in real time. `folder` is the directory for the servers' data, and may be empty if there are no
 /// servers. SIGINT and SIGTERM stop the run.

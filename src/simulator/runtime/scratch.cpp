@@ -15,7 +15,7 @@
 namespace clio {
 namespace {
 
-constexpr const char* kScratchVariable = "CLIO_TMPDIR";  // as adapters/input/temporary.cpp reads it
+constexpr const char* kScratchVariable = "CLIO_TMPDIR";  // as base/files/temporary.cpp reads it
 // Guards end the runs of a killed Clio at once, but a run may write a last file meanwhile.
 constexpr const char* kCleaning = R"(read -r never; rm -rf -- "$0"; sleep 1; rm -rf -- "$0")";
 

@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 
 namespace clio {
 

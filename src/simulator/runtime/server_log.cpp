@@ -8,8 +8,8 @@
 #include <stdexcept>
 #include <utility>
 
-#include "adapters/text/terminal_escapes.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/text/terminal_escapes.hpp"
+#include "base/text/utf8.hpp"
 #include "src/simulator/runtime/log_secrets.hpp"
 
 namespace clio {

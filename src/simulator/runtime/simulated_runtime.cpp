@@ -14,7 +14,7 @@
 
 #include "checker/history/duration.hpp"
 #include "checker/support/number_text.hpp"
-#include "src/simulator/run/same_past.hpp"
+#include "src/simulator/run/finding.hpp"
 #include "src/simulator/runtime/capture.hpp"
 #include "src/simulator/runtime/client_process.hpp"
 #include "src/simulator/runtime/early_certificate.hpp"
@@ -24,6 +24,7 @@
 #include "src/simulator/runtime/runtime.hpp"
 #include "src/simulator/runtime/stop_on_signal.hpp"
 #include "src/simulator/runtime/traffic_text.hpp"
+#include "src/simulator/swarm/same_past.hpp"
 #include "src/simulator/tracer/simulator.hpp"
 #include "src/support/text/joined.hpp"
 
@@ -84,7 +85,7 @@ class SimulatedRuntime final : public Runtime {
     options.seed = config.seed_of_start();
     options.date = config.date * tracer::kSecond;
     options.cores = std::max<std::size_t>(1, config.cores_of_hosts());
-    options.has_old_timing = config.cores == 0U;
+    options.has_slow_clock_reads = options.yields_at_locks = config.cores != 0U;
     options.data_folder = folder.empty() ? folder : std::filesystem::absolute(folder).string();
     if (!roles_.empty()) options.host_names = config.cluster().names();
     options.fate = [this](const Packet& packet) { return fate_of(packet); };
@@ -198,6 +199,13 @@ class SimulatedRuntime final : public Runtime {
   [[nodiscard]] std::vector<Warning> remarks() const override {
     std::vector<Warning> all;
     for (std::string& text : simulator_->remarks()) all.push_back({"simulator", std::move(text)});
+    const auto add_change = [&](const char* code, const std::string& what) {
+      all.push_back({code, what + ", so this run may differ", what});
+    };
+    const auto& [processor, original, others] = simulator_->changed_inputs();
+    if (!processor.empty())
+      add_change(run::kProcessorChanged, "the processor is " + processor + " but was " + original + " in the original run");
+    for (const std::string& input : others) add_change(run::kInputChanged, input + " has changed since the original run");
     all.insert(all.end(), causes_.begin(), causes_.end());
     return all;
   }

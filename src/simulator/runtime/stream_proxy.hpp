@@ -9,7 +9,7 @@
 #include <span>
 #include <vector>
 
-#include "src/simulator/run/network.hpp"
+#include "src/simulator/faults/network.hpp"
 #include "src/simulator/run/trace.hpp"
 
 namespace clio {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "adapters/text/utf8.hpp"
-#include "src/simulator/run/time_units.hpp"
+#include "base/text/utf8.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 
 namespace clio {
 

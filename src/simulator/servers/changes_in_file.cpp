@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 
 namespace clio {
 namespace {

@@ -1,13 +1,9 @@
 // Tested by tests/simulator/images/compose_test.py.
 #include "src/simulator/servers/client_image.hpp"
 
-#ifdef __linux__
-#include <link.h>
-#endif
-
 #include <filesystem>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
 #include "src/simulator/runtime/command_output.hpp"
 #include "src/support/text/regex.hpp"
@@ -44,16 +40,11 @@ std::optional<std::size_t> node_with_client_program(const Launch& launch, const 
 ClioForImage clio_for_image() {
   const std::string folder = "/clio/client/";
   ClioForImage clio{.mounts = {{.source = platform::own_program(), .target = folder + "clio"}}, .command = folder + "clio"};
-#ifdef __linux__
-  // The loader lists each library under the name by which it has looked for it.
-  for (const link_map* library = _r_debug.r_map; library != nullptr; library = library->l_next) {
-    const std::filesystem::path file = library->l_name;
-    if (!file.has_parent_path()) continue;
-    const std::string target = folder + file.filename().string();
-    clio.mounts.push_back({.source = file, .target = target});
-    if (library->l_addr == _r_debug.r_ldbase) clio.command = shell_quoted(target) + " --library-path " + folder + " " + clio.command;
+  for (const platform::SharedLibrary& library : platform::own_libraries()) {
+    const std::string target = folder + library.file.filename().string();
+    clio.mounts.push_back({.source = library.file, .target = target});
+    if (library.is_loader) clio.command = shell_quoted(target) + " --library-path " + folder + " " + clio.command;
   }
-#endif
   return clio;
 }
 

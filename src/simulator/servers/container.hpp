@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "src/simulator/images/image.hpp"
-#include "src/simulator/run/ids.hpp"
+#include "src/simulator/scenario/ids.hpp"
 #include "src/simulator/tracer/containers.hpp"
 
 namespace clio {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <csignal>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio {
 namespace {
@@ -18,7 +18,7 @@ void name_exit(ServerExit& exit, const CrashReason& reason) {
   exit.reason = shortened(reason.headline(), kReasonBytesMax);
   exit.reason_code = reason.code();
   exit.fatal_line = reason.fatal_line();
-  exit.released_line = reason.whole_line();
+  exit.crash_report_line = reason.whole_line();
   exit.errors = reason.errors;
   exit.frames = reason.frames;
 }
@@ -52,7 +52,7 @@ ServerExit& ServerExits::add(ServerExit exit) {
     exit.line = "the run has more than " + std::to_string(kExitsMax) + " different ones, so the rest is not kept";
     exit.reason = exit.reason_code = exit.fatal_line = exit.line;
     exit.frames.clear();
-    exit.released_line.clear();
+    exit.crash_report_line.clear();
   }
   return all_.emplace_back(std::move(exit));
 }
@@ -69,7 +69,7 @@ std::size_t ServerExits::ended(ServerProcess& process, const run::Ending& how) {
     }
     // Behind a filter such as tee, the message of an abort comes after its signal.
     std::optional<CrashReason> late = process.log.last_words().reason(child.ending, runtime_.now());
-    if (late && child.ending.signal() == SIGABRT && is_name_of_signal(child.released_line)) {
+    if (late && child.ending.signal() == SIGABRT && is_name_of_signal(child.crash_report_line)) {
       if (late->frames.empty()) late->frames = child.frames;
       name_exit(exit, *late);
     }

@@ -1,7 +1,7 @@
 // Tested by tests/simulator/servers/faults_without_effect_test.cpp.
 #include "src/simulator/servers/faults_without_effect.hpp"
 
-#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 
 namespace clio {
 namespace {

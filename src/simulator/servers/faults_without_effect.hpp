@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "checker/history/warning.hpp"
-#include "src/simulator/run/scenario.hpp"
+#include "src/simulator/scenario/scenario.hpp"
 
 namespace clio {
 

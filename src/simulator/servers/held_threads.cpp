@@ -12,7 +12,7 @@
 
 #include "src/simulator/clients/client_run.hpp"
 #include "src/simulator/run/in_history.hpp"
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 
 namespace clio {
 namespace {

@@ -9,10 +9,10 @@
 #include <filesystem>
 #include <optional>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
-#include "src/simulator/run/deal.hpp"
 #include "src/simulator/runtime/command_output.hpp"
+#include "src/simulator/scenario/deal.hpp"
 #include "src/simulator/servers/server_file.hpp"
 
 namespace clio {
@@ -103,7 +103,6 @@ Result<Launch, std::string> launch_of_system(const SystemProgram& program, const
   const Result<CommandOutput, std::string> text = output_of(program.line("servers", all_settings));
   if (!text) return Unexpected(text.error());
   try {
-    if (text->output.find("@listen:") != std::string::npos) throw WrongMember{"it was built for an older version of Clio; rebuild it"};
     const nlohmann::ordered_json json = parsed(text->output);
     Members file(json, "", "its output");
     const std::string arguments = all_settings + " " + file.text("arguments");

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "checker/support/result.hpp"
-#include "src/simulator/run/scenario.hpp"
 #include "src/simulator/runtime/log_rules.hpp"
+#include "src/simulator/scenario/scenario.hpp"
 #include "src/simulator/servers/container.hpp"
 #include "src/simulator/servers/servers_to_run.hpp"
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "src/simulator/faults/fault_effects.hpp"
 #include "src/simulator/run/ending.hpp"
-#include "src/simulator/run/fault_effects.hpp"
-#include "src/simulator/run/scenario.hpp"
+#include "src/simulator/scenario/scenario.hpp"
 #include "src/simulator/tracer/machines.hpp"
 
 namespace clio {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "adapters/text/shell_word.hpp"
-#include "src/simulator/run/random.hpp"
+#include "base/text/shell_word.hpp"
+#include "src/simulator/scenario/random.hpp"
 #include "src/simulator/servers/client_image.hpp"
 #include "src/simulator/servers/run_folder.hpp"
 #include "src/simulator/servers/server_file.hpp"

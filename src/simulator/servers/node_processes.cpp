@@ -8,7 +8,7 @@
 #include <csignal>
 #include <utility>
 
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 
 namespace clio {
 namespace {

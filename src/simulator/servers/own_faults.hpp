@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "src/simulator/run/fault_effects.hpp"
+#include "src/simulator/faults/fault_effects.hpp"
 #include "src/simulator/servers/fault_commands.hpp"
 
 namespace clio {

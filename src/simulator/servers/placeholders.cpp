@@ -49,8 +49,8 @@ bool looks_like_placeholder(std::string_view word, const std::vector<std::string
   return std::any_of(known.begin(), known.end(), is_near) || std::any_of(std::begin(kPortForms), std::end(kPortForms), is_port);
 }
 
-/// Older versions rejected {other_ports} and the like, but kept {other_ids} as text, such as a variable of Python. So the other lists that
-/// begin with "other_" are placeholders only beside one of ports or addresses.
+/// {other_ids} may be text of the command, such as a variable of Python. So the lists that begin with "other_" are placeholders only
+/// beside one of ports or addresses.
 bool has_other_ports(std::string_view text, const Launch& launch) {
   for (const std::string& prefix : port_prefixes(launch)) {
     for (const char* form : {"ports", "addresses"}) {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "src/simulator/run/signs.hpp"
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/faults/signs.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 
 namespace clio {
 

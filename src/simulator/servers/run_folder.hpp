@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 
 namespace clio {
 

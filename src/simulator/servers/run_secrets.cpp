@@ -1,7 +1,7 @@
 // Tested by tests/apps/cli/record_safety_test.cpp and tests/simulator/api/defaults_test.py.
 #include "src/simulator/servers/run_secrets.hpp"
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/compose/variables.hpp"
 #include "src/simulator/servers/server_file.hpp"
 
@@ -10,6 +10,7 @@ namespace clio {
 std::vector<std::string> commands_in(const ServersToRun& servers) {
   std::vector<std::string> commands{servers.client, servers.api, servers.server, servers.first_server, servers.system};
   for (const auto& [name, command] : servers.finally) commands.push_back(command);
+  commands.insert(commands.end(), servers.choose.begin(), servers.choose.end());
   if (!servers.has_file()) return commands;
   if (const Result<std::string, std::string> text = server_file_text(servers)) commands.push_back(*text);
   return commands;

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string_view>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio {
 namespace {

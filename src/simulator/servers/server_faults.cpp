@@ -7,8 +7,8 @@
 #include <cstdlib>
 #include <utility>
 
-#include "src/simulator/run/fault_table.hpp"
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
 
@@ -96,7 +96,7 @@ Result<std::string, std::string> item_of_store(const std::string& item, RuntimeK
   return sets;
 }
 
-/// A released server file may have a fault of this name.
+/// A server file may define a fault of this name.
 bool has_own_rounds(const std::vector<std::string>& own) { return std::find(own.begin(), own.end(), run::kRoundsName) != own.end(); }
 
 Result<run::Faults, std::string> swarm_of_servers(const std::string& list, RuntimeKind runtime, const std::vector<std::string>& own) {
@@ -137,7 +137,7 @@ std::vector<std::string> unknown_names_in(std::string_view list) {
 bool is_name_of_fault(std::string_view word) {
   constexpr std::string_view kOthers[] = {"none", "all", "swarm"};
   const run::FaultType* const type = run::fault_type_named(word);
-  if (type != nullptr) return type->kind != run::Fault::Kind::round && !type->is_late;  // a released server file may use these names
+  if (type != nullptr) return type->kind != run::Fault::Kind::round && !type->is_late;  // a server file may use these names
   return std::find(std::begin(kOthers), std::end(kOthers), word) != std::end(kOthers) ||
          (run::is_word_of_swarm(word) && word != run::kRoundsName);
 }

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "checker/support/result.hpp"
-#include "src/simulator/run/network.hpp"
-#include "src/simulator/run/scenario.hpp"
+#include "src/simulator/faults/network.hpp"
 #include "src/simulator/runtime/runtime.hpp"
+#include "src/simulator/scenario/scenario.hpp"
 
 namespace clio {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "adapters/json/configuration_text.hpp"
+#include "base/json/configuration_text.hpp"
 #include "checker/support/number_text.hpp"
 #include "src/simulator/compose/compose.hpp"
 #include "src/simulator/runtime/line_patterns.hpp"
@@ -31,6 +31,22 @@ LaunchJson named_entries(Members& members, const std::string& name) {
   const LaunchJson* const object = members.find(name);
   if (object != nullptr && !object->is_object()) expected(members.path(name), *object, "an object");
   return object == nullptr ? LaunchJson::object() : *object;
+}
+
+StartOptions start_options_in(Members& members) {
+  return {.first_id = static_cast<std::size_t>(members.number("first_id", 0, kFirstIdMax, 0)),
+          .in_order = members.truth("start_in_order", false),
+          .own_directory = members.truth("own_directory", false)};
+}
+
+Launch::Texts final_checks_in(Members& members) {
+  Launch::Texts checks;
+  const LaunchJson entries = named_entries(members, "finally");
+  for (const auto& [name, command] : entries.items()) {
+    if (!command.is_string()) expected(members.path("finally") + "." + name, command, "a command");
+    checks.emplace_back(name, command.get<std::string>());
+  }
+  return checks;
 }
 
 Launch::Texts files_of_process(Members& process) {
@@ -288,22 +304,6 @@ auto read_server_file(const ServersToRun& servers, const Read& read) -> Result<d
 }
 
 }  // namespace
-
-StartOptions start_options_in(Members& members) {
-  return {.first_id = static_cast<std::size_t>(members.number("first_id", 0, kFirstIdMax, 0)),
-          .in_order = members.truth("start_in_order", false),
-          .own_directory = members.truth("own_directory", false)};
-}
-
-Launch::Texts final_checks_in(Members& members) {
-  Launch::Texts checks;
-  const LaunchJson entries = named_entries(members, "finally");
-  for (const auto& [name, command] : entries.items()) {
-    if (!command.is_string()) expected(members.path("finally") + "." + name, command, "a command");
-    checks.emplace_back(name, command.get<std::string>());
-  }
-  return checks;
-}
 
 Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
   if (const LaunchJson* const version = file.find("clio_servers"); version != nullptr && *version != 1)

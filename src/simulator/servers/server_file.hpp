@@ -31,9 +31,5 @@ struct ServerFileOutline {
 [[nodiscard]] Result<Launch, std::string> launch_of_file(const ServersToRun& servers, std::size_t nodes, const run::Roles& roles = {});
 /// Like launch_of_file(), for a file that is already parsed. Throws WrongMember.
 [[nodiscard]] Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles = {});
-/// Reads the fields `first_id`, `start_in_order` and `own_directory` of a server file, or of a subject in a gate file. Throws WrongMember.
-[[nodiscard]] StartOptions start_options_in(Members& members);
-/// Reads the field `finally` of a server file, or of a subject in a gate file. Throws WrongMember.
-[[nodiscard]] Launch::Texts final_checks_in(Members& members);
 
 }  // namespace clio

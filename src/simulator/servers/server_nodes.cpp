@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "src/simulator/run/finding.hpp"
 #include "src/simulator/runtime/own_output.hpp"
 #include "src/simulator/servers/placeholders.hpp"

@@ -10,15 +10,12 @@
 #include <stdexcept>
 #include <utility>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "src/simulator/clients/client_run.hpp"
-#include "src/simulator/run/aimed_crashes.hpp"
-#include "src/simulator/run/answer_faults.hpp"
-#include "src/simulator/run/fault_runner.hpp"
+#include "src/simulator/faults/fault_runner.hpp"
 #include "src/simulator/run/in_history.hpp"
-#include "src/simulator/run/time_units.hpp"
-#include "src/simulator/run/world.hpp"
 #include "src/simulator/runtime/runtime.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/simulator/servers/assertions.hpp"
 #include "src/simulator/servers/change_commands.hpp"
 #include "src/simulator/servers/faults_without_effect.hpp"
@@ -32,6 +29,9 @@
 #include "src/simulator/servers/server_faults.hpp"
 #include "src/simulator/servers/start_order.hpp"
 #include "src/simulator/servers/watched_rounds.hpp"
+#include "src/simulator/swarm/aimed_crashes.hpp"
+#include "src/simulator/swarm/answer_faults.hpp"
+#include "src/simulator/swarm/fault_profile.hpp"
 
 namespace clio {
 namespace {

@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "src/simulator/run/scenario.hpp"
 #include "src/simulator/runtime/runtime.hpp"
+#include "src/simulator/scenario/scenario.hpp"
 #include "src/simulator/servers/launch.hpp"
 
 namespace clio {

@@ -25,10 +25,10 @@ struct StartOptions {
 /// starts no servers, and the client must know where to connect.
 struct ServersToRun {
   // A store for which Clio has an adapter (docs/recipes.md).
-  std::string system = {};                                      ///< the adapter's name, followed by its settings: "redis --wait 1"
-  std::string at = {};                                          ///< HOST:PORT,... of running servers; if empty, Clio starts the servers
-  std::vector<std::pair<std::string, std::string>> login = {};  ///< login options for running servers, by name, such as "password-file"
-  std::string reads = {};                                       ///< which replicas serve reads; if empty, the adapter's default applies
+  std::string system = {};                                       ///< the adapter's name, followed by its settings: "redis --wait 1"
+  std::string at = {};                                           ///< HOST:PORT,... of running servers; if empty, Clio starts the servers
+  std::map<std::string, std::optional<std::string>> login = {};  ///< login options for running servers, by name, such as "password-file"
+  std::string reads = {};                                        ///< which replicas serve reads; if empty, the adapter's default applies
 
   // The user's own servers (docs/own-server.md).
   std::string server = {};       ///< a command for each node, with placeholders

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 
 namespace clio {
 namespace {

@@ -8,13 +8,13 @@
 #include <stdexcept>
 #include <utility>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
 #include "checker/support/number_text.hpp"
 #include "src/simulator/api/api.hpp"
 #include "src/simulator/run/finding.hpp"
 #include "src/simulator/runtime/capture.hpp"
-#include "src/simulator/runtime/visit.hpp"
+#include "src/simulator/runtime/debugger_stop.hpp"
 #include "src/simulator/servers/client_image.hpp"
 #include "src/simulator/servers/final_checks.hpp"
 #include "src/simulator/servers/node_images.hpp"
@@ -187,9 +187,9 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
     const auto fill = [&](const std::string& text, std::size_t node) {
       return filled_in(text, launch, runtime, view_of_node(launch, node));
     };
-    Visited visited{runtime, runtime.now(), launch.cluster().names(), folder.path(), fill, launch.roles};
-    for (const auto& [node, container] : launch.containers) visited.images[node] = container.image.root;
-    plan_asked_visit(visited);
+    InspectedRun inspected{runtime, runtime.now(), launch.cluster().names(), folder.path(), fill, launch.roles};
+    for (const auto& [node, container] : launch.containers) inspected.images[node] = container.image.root;
+    plan_debugger_stop(inspected);
     return record(std::move(initial), std::move(clock));
   };
   FinalChecks checks(runtime, launch, config.time_to_recover());
@@ -255,7 +255,9 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
 
 std::string ServersToRun::login_options() const {
   std::string options;
-  for (const auto& [name, value] : login) options.append(" --").append(name).append(" ").append(shell_quoted(value));
+  for (const auto& [name, value] : login) {
+    if (value) options.append(" --").append(name).append(" ").append(shell_quoted(*value));
+  }
   return options;
 }
 

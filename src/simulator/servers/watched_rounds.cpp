@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "src/support/text/masked_line.hpp"
 
 namespace clio {

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "src/simulator/clients/client_run.hpp"
-#include "src/simulator/run/rounds.hpp"
-#include "src/simulator/run/signs.hpp"
+#include "src/simulator/faults/signs.hpp"
 #include "src/simulator/runtime/alarm.hpp"
 #include "src/simulator/runtime/line_patterns.hpp"
+#include "src/simulator/swarm/rounds.hpp"
 
 namespace clio {
 

@@ -1,7 +1,7 @@
 # The simulator of unmodified programs. It depends on nothing else of Clio. Where it cannot be built, Simulator::make() says so.
 find_path(CLIO_SECCOMP_HEADERS seccomp.h)
 find_library(CLIO_SECCOMP NAMES seccomp)
-if(CLIO_PLATFORM STREQUAL "linux" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$" AND CLIO_SECCOMP_HEADERS AND CLIO_SECCOMP)
+if(CLIO_PLATFORM STREQUAL "linux" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$" AND CLIO_SECCOMP_HEADERS AND CLIO_SECCOMP AND TARGET clio_dw)
   file(GLOB_RECURSE clio_tracer_sources CONFIGURE_DEPENDS *.cpp)
   list(FILTER clio_tracer_sources EXCLUDE REGEX "/(unavailable|processor/[^/]*)\\.cpp$")
   add_library(clio_tracer STATIC ${clio_tracer_sources} processor/${CMAKE_SYSTEM_PROCESSOR}.cpp)
@@ -12,9 +12,9 @@ if(CLIO_PLATFORM STREQUAL "linux" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|a
   if(CLIO_SANITIZE)
     target_compile_definitions(clio_tracer PRIVATE CLIO_SANITIZED)
   endif()
-  target_link_libraries(clio_tracer PRIVATE ${CLIO_SECCOMP} ${CMAKE_DL_LIBS} Threads::Threads)
+  target_link_libraries(clio_tracer PRIVATE ${CLIO_SECCOMP} clio_dw Threads::Threads)
 else()
-  message(STATUS "Clio: --runtime sim for your own servers is left out; it needs Linux on x86-64 or arm64, and libseccomp")
+  message(STATUS "Clio: --runtime sim for your own servers is left out; it needs Linux on x86-64 or arm64, libseccomp and libdw")
   add_library(clio_tracer STATIC unavailable.cpp network/endpoint.cpp)  # the tests call the latter directly
 endif()
 target_include_directories(clio_tracer PUBLIC ${PROJECT_SOURCE_DIR})

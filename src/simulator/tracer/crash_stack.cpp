@@ -3,8 +3,6 @@
 // Tested by tests/testing/gate/crashes_test.cpp.
 #include "src/simulator/tracer/crash_stack.hpp"
 
-#if __has_include(<elfutils/libdwfl.h>)
-
 #include <cxxabi.h>
 #include <dwarf.h>
 #include <elfutils/libdwfl.h>
@@ -19,7 +17,6 @@
 #include <vector>
 
 #include "src/simulator/tracer/counter_trap.hpp"
-#include "src/simulator/tracer/libdw.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -64,16 +61,16 @@ bool is_standard_source(std::string_view path) {
 
 /// Sets `line` to the innermost call below `scope` that has inlined the address, and that stands in the program's own source.
 void find_own_call(Dwarf_Die scope, Dwarf_Files* files, Dwarf_Addr address, std::string& line) {
-  for (int done = CLIO_LIBDW(dwarf_child)(&scope, &scope); done == 0; done = CLIO_LIBDW(dwarf_siblingof)(&scope, &scope)) {
+  for (int done = dwarf_child(&scope, &scope); done == 0; done = dwarf_siblingof(&scope, &scope)) {
     const auto number = [&scope](unsigned name) {
       Dwarf_Attribute attribute;
       Dwarf_Word value = 0;
-      CLIO_LIBDW(dwarf_formudata)(CLIO_LIBDW(dwarf_attr)(&scope, name, &attribute), &value);
+      dwarf_formudata(dwarf_attr(&scope, name, &attribute), &value);
       return value;
     };
-    if (CLIO_LIBDW(dwarf_tag)(&scope) == DW_TAG_inlined_subroutine) {
-      if (CLIO_LIBDW(dwarf_haspc)(&scope, address) != 1) continue;
-      const char* const path = CLIO_LIBDW(dwarf_filesrc)(files, number(DW_AT_call_file), nullptr, nullptr);
+    if (dwarf_tag(&scope) == DW_TAG_inlined_subroutine) {
+      if (dwarf_haspc(&scope, address) != 1) continue;
+      const char* const path = dwarf_filesrc(files, number(DW_AT_call_file), nullptr, nullptr);
       if (path != nullptr && !is_standard_source(path)) line = name_of_file(path) + ":" + std::to_string(number(DW_AT_call_line));
     }
     find_own_call(scope, files, address, line);
@@ -84,29 +81,28 @@ void find_own_call(Dwarf_Die scope, Dwarf_Files* files, Dwarf_Addr address, std:
 void find_lines(Dwfl_Module* module, Dwarf_Addr address, StackFrame& frame) {
   Dwarf_Addr bias = 0;
   std::string& own = frame.own_line;
-  for (Dwarf_Die* unit = nullptr; own.empty() && (unit = CLIO_LIBDW(dwfl_module_nextcu)(module, unit, &bias)) != nullptr;) {
-    Dwarf_Line* const line =
-        CLIO_LIBDW(dwarf_haspc)(unit, address - bias) == 1 ? CLIO_LIBDW(dwarf_getsrc_die)(unit, address - bias) : nullptr;
-    const char* const source = CLIO_LIBDW(dwarf_linesrc)(line, nullptr, nullptr);
+  for (Dwarf_Die* unit = nullptr; own.empty() && (unit = dwfl_module_nextcu(module, unit, &bias)) != nullptr;) {
+    Dwarf_Line* const line = dwarf_haspc(unit, address - bias) == 1 ? dwarf_getsrc_die(unit, address - bias) : nullptr;
+    const char* const source = dwarf_linesrc(line, nullptr, nullptr);
     int number = 0;
-    if (source == nullptr || CLIO_LIBDW(dwarf_lineno)(line, &number) != 0) continue;
+    if (source == nullptr || dwarf_lineno(line, &number) != 0) continue;
     if (frame.any_line.empty()) frame.any_line = name_of_file(source) + ":" + std::to_string(number);
     if (!is_standard_source(source)) own = name_of_file(source) + (number == 0 ? "" : ":" + std::to_string(number));
-    if (Dwarf_Files* files = nullptr; own.empty() && CLIO_LIBDW(dwarf_getsrcfiles)(unit, &files, nullptr) == 0)
+    if (Dwarf_Files* files = nullptr; own.empty() && dwarf_getsrcfiles(unit, &files, nullptr) == 0)
       find_own_call(*unit, files, address - bias, own);
   }
 }
 
 StackFrame frame_at(Dwfl* session, Dwarf_Addr address) {
-  Dwfl_Module* const module = CLIO_LIBDW(dwfl_addrmodule)(session, address);
+  Dwfl_Module* const module = dwfl_addrmodule(session, address);
   if (module == nullptr) return {name_of_function(nullptr), "?", ""};
-  Dwfl_Line* const line = CLIO_LIBDW(dwfl_module_getsrc)(module, address);
+  Dwfl_Line* const line = dwfl_module_getsrc(module, address);
   int number = 0;
-  const char* const source = line == nullptr ? nullptr : CLIO_LIBDW(dwfl_lineinfo)(line, nullptr, &number, nullptr, nullptr, nullptr);
-  const char* const symbol = CLIO_LIBDW(dwfl_module_addrname)(module, address);
+  const char* const source = line == nullptr ? nullptr : dwfl_lineinfo(line, nullptr, &number, nullptr, nullptr, nullptr);
+  const char* const symbol = dwfl_module_addrname(module, address);
   std::ostringstream file;
-  file << name_of_file(CLIO_LIBDW(dwfl_module_info)(module, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr));
-  if (GElf_Addr bias = 0; symbol == nullptr && CLIO_LIBDW(dwfl_module_getelf)(module, &bias) != nullptr)
+  file << name_of_file(dwfl_module_info(module, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr));
+  if (GElf_Addr bias = 0; symbol == nullptr && dwfl_module_getelf(module, &bias) != nullptr)
     file << "+0x" << std::hex << address - bias;  // as addr2line takes it
   StackFrame frame{name_of_function(symbol), file.str(), source == nullptr ? "" : name_of_file(source) + ":" + std::to_string(number)};
   frame.any_line = frame.line;
@@ -118,7 +114,7 @@ int note_address(Dwfl_Frame* frame, void* list) {
   auto& addresses = *static_cast<std::vector<Dwarf_Addr>*>(list);
   Dwarf_Addr address = 0;
   bool is_innermost = false;
-  if (!CLIO_LIBDW(dwfl_frame_pc)(frame, &address, &is_innermost)) return DWARF_CB_ABORT;
+  if (!dwfl_frame_pc(frame, &address, &is_innermost)) return DWARF_CB_ABORT;
   addresses.push_back(is_innermost ? address : address - 1);  // a return address lies after the call
   return addresses.size() < kFramesWalkedMax ? DWARF_CB_OK : DWARF_CB_ABORT;
 }
@@ -126,15 +122,14 @@ int note_address(Dwfl_Frame* frame, void* list) {
 /// The addresses in the stack of a stopped thread, the innermost first, and the session of libdw that can resolve them.
 struct UnwoundStack {
   explicit UnwoundStack(pid_t thread) {
-    if (session && CLIO_LIBDW(dwfl_linux_proc_report)(session.get(), thread) == 0 &&
-        CLIO_LIBDW(dwfl_report_end)(session.get(), nullptr, nullptr) == 0 &&
-        CLIO_LIBDW(dwfl_linux_proc_attach)(session.get(), thread, /*assume_ptrace_stopped=*/true) == 0)
-      CLIO_LIBDW(dwfl_getthread_frames)(session.get(), thread, note_address, &addresses);
+    if (session && dwfl_linux_proc_report(session.get(), thread) == 0 && dwfl_report_end(session.get(), nullptr, nullptr) == 0 &&
+        dwfl_linux_proc_attach(session.get(), thread, /*assume_ptrace_stopped=*/true) == 0)
+      dwfl_getthread_frames(session.get(), thread, note_address, &addresses);
   }
 
   // Only what the program's own files hold: the usual search for debug information may ask a server.
-  const Dwfl_Callbacks callbacks{CLIO_LIBDW(dwfl_linux_proc_find_elf), [](auto...) { return -1; }, nullptr, nullptr};
-  const std::unique_ptr<Dwfl, void (*)(Dwfl*)> session{CLIO_LIBDW(dwfl_begin)(&callbacks), CLIO_LIBDW(dwfl_end)};
+  const Dwfl_Callbacks callbacks{dwfl_linux_proc_find_elf, [](auto...) { return -1; }, nullptr, nullptr};
+  const std::unique_ptr<Dwfl, void (*)(Dwfl*)> session{dwfl_begin(&callbacks), dwfl_end};
   std::vector<Dwarf_Addr> addresses;
 };
 
@@ -191,7 +186,7 @@ std::string own_place_of(const StackFrame& frame) {
 std::string crash_report(pid_t thread, int signal) {
   if (!is_signal_of_crash(signal)) return "";
   const CounterTrap lifted(false);  // libraries may read a clock
-  std::vector<StackFrame> frames = libdw() == nullptr ? std::vector<StackFrame>() : frames_of(thread);
+  std::vector<StackFrame> frames = frames_of(thread);
   std::erase_if(frames, std::mem_fn(&StackFrame::is_of_runtime));
   if (frames.empty()) return "";
   frames.resize(std::min(frames.size(), kFramesShownMax));
@@ -203,7 +198,7 @@ std::string crash_report(pid_t thread, int signal) {
 
 std::optional<std::vector<SignalFrame>> frames_below(pid_t thread, std::uint64_t address, std::uint64_t caller) {
   const CounterTrap lifted(false);
-  const std::vector<StackFrame> all = libdw() == nullptr ? std::vector<StackFrame>() : frames_of(thread, caller);
+  const std::vector<StackFrame> all = frames_of(thread, caller);
   const auto interrupted = std::find_if(all.rbegin(), all.rend(), [&](const StackFrame& frame) { return frame.address == address; });
   if (interrupted == all.rend()) return std::nullopt;
   std::vector<SignalFrame> frames;
@@ -225,9 +220,9 @@ std::string place_in_source(pid_t thread, KnownPlaces& known) {
   const UnwoundStack stack(thread);
   std::vector<std::string> places;
   for (const Dwarf_Addr address : stack.addresses) {
-    Dwfl_Module* const module = CLIO_LIBDW(dwfl_addrmodule)(stack.session.get(), address);
+    Dwfl_Module* const module = dwfl_addrmodule(stack.session.get(), address);
     Dwarf_Addr begin = 0;
-    const char* const file = CLIO_LIBDW(dwfl_module_info)(module, nullptr, &begin, nullptr, nullptr, nullptr, nullptr, nullptr);
+    const char* const file = dwfl_module_info(module, nullptr, &begin, nullptr, nullptr, nullptr, nullptr, nullptr);
     const auto [place, is_new] = known.try_emplace({file == nullptr ? "" : file, address - begin});
     if (is_new) place->second = own_place_of(frame_at(stack.session.get(), address));
     if (!place->second.empty()) places.push_back(place->second);
@@ -238,16 +233,3 @@ std::string place_in_source(pid_t thread, KnownPlaces& known) {
 }
 
 }  // namespace clio::tracer
-
-#else
-
-std::string clio::tracer::place_in_source(pid_t /*thread*/, KnownPlaces& /*known*/) { return ""; }
-
-std::string clio::tracer::crash_report(pid_t /*thread*/, int /*signal*/) { return ""; }
-
-std::optional<std::vector<clio::tracer::SignalFrame>> clio::tracer::frames_below(pid_t /*thread*/, std::uint64_t /*address*/,
-                                                                                 std::uint64_t /*caller*/) {
-  return std::nullopt;
-}
-
-#endif

@@ -86,7 +86,7 @@ Kernel::~Kernel() {
 void Kernel::hold_to_inputs() {
   const std::string name_of_processor(processor::kName), before = std::exchange(options_.inputs->processor, name_of_processor);
   if (!before.empty() && before != name_of_processor) {
-    remarks_.push_back("the processor is " + name_of_processor + " but was " + before + " in the original run, so this run may differ");
+    changed_inputs_ = {name_of_processor, before};
     *options_.inputs = {};  // they are those of other programs
     return;
   }
@@ -105,7 +105,7 @@ void Kernel::hold_to_inputs() {
     compare(options_.inputs->images[container.image_name], container.image_id, "the image " + container.image_name);
   }
   paths.resize(std::min(paths.size(), kChangedInputsMax));
-  for (const std::string& path : paths) remarks_.push_back(path + " has changed since the original run, so this run may differ");
+  changed_inputs_.others = std::move(paths);
 }
 
 std::optional<std::string> Kernel::inherited_variable(const char* name) const {

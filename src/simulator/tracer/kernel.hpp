@@ -64,6 +64,7 @@ class Kernel final : public Simulator {
   [[nodiscard]] bool listening(std::uint16_t port) const override { return network_->listening(port); }
   [[nodiscard]] std::vector<Listener> listeners(HostId id) const override { return network_->listeners(id); }
   [[nodiscard]] std::vector<std::string> remarks() const override { return remarks_; }
+  [[nodiscard]] const ChangedInputs& changed_inputs() const override { return changed_inputs_; }
   [[nodiscard]] std::vector<RefusedCall> refused_calls(ProgramId program) const override;
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_->with_real_paths(text); }
 
@@ -139,7 +140,7 @@ class Kernel final : public Simulator {
   std::unique_ptr<Files> files_;
   CallTable calls_;
   Watchdog watchdog_;
-  ClockPage clock_page_{!options_.has_old_timing};
+  ClockPage clock_page_{options_.has_slow_clock_reads};
   Spawner spawner_;
   Scheduler scheduler_;
   SignalSender signals_{*this};
@@ -149,6 +150,7 @@ class Kernel final : public Simulator {
   ProgramId started_ = 0;
   std::function<void()> due_callback_;  ///< a callback from at() or at_rank() that is due; it runs at the end of the current step()
   std::vector<std::string> remarks_;
+  ChangedInputs changed_inputs_;
   std::unique_ptr<Snapshot> snapshot_;  ///< the snapshot that this process has taken or was forked from
   std::string why_not_frozen_;
   std::function<void(HostId, std::string_view)> output_watcher_;

@@ -79,7 +79,8 @@ struct Options {
   std::string data_folder;               ///< an absolute path; it must exist
   Nanos date = 1'700'000'000 * kSecond;  ///< the wall clock time when the run begins; it must be before 2050
   std::size_t cores = 1;                 ///< the number of cores that each host reports, at most 64. Threads still run one at a time
-  bool has_old_timing = false;  ///< behave like version 0.6: all clock reads take the same time, and a thread never yields at a lock
+  bool has_slow_clock_reads = true;      ///< if false, all clock reads take the same time
+  bool yields_at_locks = true;           ///< whether a thread may give up its turn at a lock
   /// `fate` decides what happens to a packet. It is called whenever a packet leaves for another host, including retransmissions. Neither
   /// `fate` nor `arrived` may read a real clock, start a thread or process, or call the simulator, except for now() and at().
   std::function<Fate(const Packet&)> fate;
@@ -223,6 +224,12 @@ class Simulator : public Machines, public Snapshots {
 
   /// Returns warnings about program behaviour that is unsupported or not reproducible: one sentence for each kind, in order of appearance.
   [[nodiscard]] virtual std::vector<std::string> remarks() const = 0;
+  /// How this run's inputs differ from Options::inputs, which an earlier run has recorded.
+  struct ChangedInputs {
+    std::string processor = {}, original_processor = {};  ///< empty if they are the same
+    std::vector<std::string> others = {};                 ///< paths, images and commands
+  };
+  [[nodiscard]] virtual const ChangedInputs& changed_inputs() const = 0;
   /// Returns the unsupported system calls that may explain the program's failure. Call this while the program runs, or from Command::ended.
   [[nodiscard]] virtual std::vector<RefusedCall> refused_calls(ProgramId program) const = 0;
   /// Returns `text`, which is a program's output, with the paths that programs see replaced by real paths.

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "src/simulator/run/plan_runner.hpp"
+#include "src/simulator/scenario/plan_runner.hpp"
 #include "src/store/run/run.hpp"
 
 namespace clio::store {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "src/simulator/run/ids.hpp"
+#include "src/simulator/scenario/ids.hpp"
 
 namespace clio::store {
 

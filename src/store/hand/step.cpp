@@ -5,7 +5,7 @@
 #include <charconv>
 #include <vector>
 
-#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 
 namespace clio::store {
 namespace {

@@ -24,7 +24,7 @@
 #include "src/store/net/connection.hpp"
 #include "src/store/net/disk.hpp"
 #include "src/simulator/run/trace.hpp"
-#include "src/simulator/run/random.hpp"
+#include "src/simulator/scenario/random.hpp"
 
 namespace clio::store {
 namespace {

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "src/simulator/run/fault_effects.hpp"
-#include "src/simulator/run/scenario.hpp"
+#include "src/simulator/faults/fault_effects.hpp"
+#include "src/simulator/scenario/scenario.hpp"
 #include "src/store/client/session.hpp"
 #include "src/store/core/entry.hpp"
 #include "src/simulator/run/trace.hpp"

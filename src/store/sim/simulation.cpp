@@ -15,7 +15,7 @@
 #include <algorithm>
 
 #include "checker/support/assert.hpp"
-#include "src/simulator/run/world.hpp"
+#include "src/simulator/swarm/fault_profile.hpp"
 #include "src/store/manager/manager.hpp"
 
 namespace clio::store {

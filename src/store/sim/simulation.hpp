@@ -10,8 +10,8 @@
 #include "src/store/client/driver.hpp"
 #include "src/store/run/run.hpp"
 #include "src/store/sim/event_queue.hpp"
-#include "src/simulator/run/aimed_crashes.hpp"
-#include "src/simulator/run/network.hpp"
+#include "src/simulator/swarm/aimed_crashes.hpp"
+#include "src/simulator/faults/network.hpp"
 
 namespace clio::store {
 

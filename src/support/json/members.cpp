@@ -6,9 +6,9 @@
 
 #include <set>
 
-#include "adapters/json/configuration_text.hpp"
-#include "adapters/json/shallow_json.hpp"
-#include "adapters/json/strict_json.hpp"
+#include "base/json/configuration_text.hpp"
+#include "base/json/shallow_json.hpp"
+#include "base/json/strict_json.hpp"
 #include "adapters/names/names.hpp"
 
 namespace clio {

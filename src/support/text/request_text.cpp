@@ -65,17 +65,4 @@ std::string header_with_secrets_replaced(const std::string& header,
   return replaced.append(header, copied);
 }
 
-/// RFC 3986, section 2.3, lists the characters that need no encoding.
-std::string percent_encoded(const std::string& text) {
-  std::string encoded;
-  for (const unsigned char c : text) {
-    if (std::isalnum(c) != 0 || c == '-' || c == '.' || c == '_' || c == '~') {
-      encoded += static_cast<char>(c);
-    } else {
-      encoded += {'%', "0123456789ABCDEF"[c / 16], "0123456789ABCDEF"[c % 16]};
-    }
-  }
-  return encoded;
-}
-
 }  // namespace clio

@@ -24,7 +24,4 @@ void for_each_secret_of_header(std::string_view header, const std::function<void
 [[nodiscard]] std::string header_with_secrets_replaced(const std::string& header,
                                                        const std::function<std::string(const std::string& secret)>& replacement);
 
-/// Encodes the text for a URL or a form.
-[[nodiscard]] std::string percent_encoded(const std::string& text);
-
 }  // namespace clio

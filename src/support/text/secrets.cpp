@@ -12,6 +12,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "base/text/percent.hpp"
 #include "src/support/text/replace_all.hpp"
 #include "src/support/text/request_text.hpp"
 #include "src/support/text/server_urls.hpp"
@@ -95,19 +96,6 @@ std::size_t unescaped_end(std::string_view text, std::size_t begin, std::string_
 std::size_t before_closing_quote(std::string_view text, std::size_t begin, std::size_t end) {
   while (end > begin && is_shell_quote(text[end - 1]) && text.find(text[end - 1]) < begin) --end;
   return end;
-}
-
-/// A password of a URL as the server gets it.
-std::string without_percent_escapes(std::string_view text) {
-  std::string bytes;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    unsigned char byte = 0;
-    const char* const digits = text.data() + i + 1;
-    const bool escape = text[i] == '%' && i + 2 < text.size() && std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2;
-    bytes += escape ? static_cast<char>(byte) : text[i];
-    if (escape) i += 2;
-  }
-  return bytes;
 }
 
 class SecretFinder {
@@ -220,7 +208,7 @@ class SecretFinder {
       if (word.text.substr(begin, end - begin).find(placeholder) != std::string::npos) return end;
     }
     values.push_back(word.text.substr(begin, end - begin));
-    if (std::string decoded = without_percent_escapes(values.back()); decoded != values.back()) values.push_back(std::move(decoded));
+    if (std::string decoded = percent_decoded(values.back()); decoded != values.back()) values.push_back(std::move(decoded));
     mark(word, begin, end);
     return end;
   }

@@ -5,6 +5,7 @@
 
 #include "src/support/text/xml.hpp"
 
+#include "checker/support/characters.hpp"
 #include "checker/support/unprintable.hpp"
 
 namespace clio {
@@ -14,20 +15,9 @@ constexpr std::string_view kReplacement = "\xEF\xBF\xBD";  // U+FFFD
 
 /// How many bytes from the beginning are one character that XML 1.0 allows; 0: none.
 std::size_t character_length(std::string_view text) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  const unsigned char first = byte(0);
-  if (first < 0x80) return first >= 0x20 || first == '\t' || first == '\n' ? 1 : 0;
-  const std::size_t length = first >= 0xF0 && first <= 0xF4 ? 4 : first >= 0xE0 && first < 0xF0 ? 3 : first >= 0xC2 && first < 0xE0 ? 2 : 0;
-  if (length == 0 || text.size() < length) return 0;
-  for (std::size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xC0u) != 0x80u) return 0;
-  }
-  if (first == 0xE0 && byte(1) < 0xA0) return 0;                                           // overlong
-  if (first == 0xF0 && byte(1) < 0x90) return 0;                                           // overlong
-  if (first == 0xED && byte(1) >= 0xA0) return 0;                                          // a surrogate
-  if (first == 0xF4 && byte(1) >= 0x90) return 0;                                          // beyond Unicode
-  if (first == 0xEF && byte(1) == 0xBF && (byte(2) == 0xBE || byte(2) == 0xBF)) return 0;  // U+FFFE, U+FFFF
-  return length;
+  const CodePoint next = code_point_at(text, 0);
+  const bool is_control = next.value < ' ' && next.value != '\t' && next.value != '\n';
+  return !next.is_valid || is_control || next.value == 0xFFFE || next.value == 0xFFFF ? 0 : next.bytes;
 }
 
 }  // namespace

@@ -15,12 +15,12 @@
 #include <thread>
 #include <utility>
 
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 #include "checker/check.hpp"
-#include "checker/explain/rounded_time.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/measures/least_staleness.hpp"
 #include "checker/platform/platform.hpp"
+#include "checker/wording/rounded_time.hpp"
 #include "src/analysis/judgement/judgement.hpp"
 #include "src/simulator/runtime/stop_on_signal.hpp"
 #include "src/simulator/servers/server_faults.hpp"

@@ -7,9 +7,9 @@
 #include <string>
 #include <string_view>
 
-#include "src/testing/gate/config.hpp"
-#include "src/testing/gate/result.hpp"
-#include "src/testing/gate/shard.hpp"
+#include "src/testing/gate/config/config.hpp"
+#include "src/testing/gate/results/result.hpp"
+#include "src/testing/gate/results/shard.hpp"
 #include "src/testing/search/shrink.hpp"
 
 namespace clio::gate {

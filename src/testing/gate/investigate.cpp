@@ -16,19 +16,19 @@
 
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/formats/native/native.hpp"
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "checker/check.hpp"
-#include "checker/explain/phrases.hpp"
+#include "checker/wording/phrases.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/ordered_work.hpp"
 #include "src/analysis/draw/sketch.hpp"
-#include "src/testing/gate/check_line.hpp"
+#include "src/testing/saved_runs/check_line.hpp"
 #include "src/testing/gate/client_doubts.hpp"
-#include "src/testing/gate/known_match.hpp"
-#include "src/testing/gate/replay_plan.hpp"
-#include "src/testing/gate/run_page.hpp"
-#include "src/testing/gate/timeline.hpp"
+#include "src/testing/gate/known/known_match.hpp"
+#include "src/testing/saved_runs/saved_run.hpp"
+#include "src/testing/gate/reports/run_page.hpp"
+#include "src/testing/gate/reports/timeline.hpp"
 #include "src/analysis/judgement/annotations.hpp"
 #include "src/analysis/judgement/judgement.hpp"
 #include "src/analysis/judgement/violations.hpp"
@@ -89,7 +89,7 @@ std::string object_file(const Case& one) { return one.runs->reading().object ? f
 
 /// The failure of a run that is not about a violated model of its case.
 SavedFailure saved_finding(const Run& run) {
-  if (run.grade == Grade::known && run.quoted.ends_with(": ")) return SavedFailure::described_as(run.what);  // the finding has no code
+  if (run.grade == Grade::known && !run.uncoded_known.empty()) return {.identity = SavedFailure::Identity::sentence, .what = run.uncoded_known};
   if (run.grade == Grade::known) return {SavedFailure::Identity::reference, run.quoted, run.what};
   const auto symptom = std::ranges::find(run.symptoms, run.bug, &Symptom::identity);
   const run::Finding* const own = symptom != run.symptoms.end() ? &symptom->finding : own_finding(run, run.findings);
@@ -105,32 +105,26 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
     if (!contains(models, model)) models.push_back(model);
   }
   const bool repeats = subject.traits().repeats && run.hash != 0 && run.cut_short.empty();
-  ReplayPlan plan = plan_for(subject, subject.draw(run.seed), site.folder, repeats ? ReplayPlan::Mode::compare : ReplayPlan::Mode::new_run);
-  const auto check = [&](const std::vector<const Model*>& asked, const std::string& history) -> std::string {
-    if (asked.empty() && (subject.traits().validates || !kept.one.expect.breaks_invariant)) return "true";
-    const CheckLine line{asked, history, "./" + object_file(kept.one), subject.traits().validates || !subject.traits().repeats, &kept.one.limits};
-    return std::string(run::kClio) + " " + check_arguments(kept.one, line);
-  };
-  std::vector<const Model*> with_keeps = models;
+  SavedRun saved = saved_run_of(subject, subject.draw(run.seed), site.folder, repeats ? SavedRun::Mode::compare : SavedRun::Mode::new_run, one);
+  saved.object = object_file(one);
+  saved.shown = saved.checked = models;
   const Model* violated = about;
   for (const Model* model : one.expect.keeps) {
-    if (!contains(with_keeps, model)) with_keeps.push_back(model);
+    if (!contains(saved.checked, model)) saved.checked.push_back(model);
     if (run.grade == Grade::known && run.quoted == run::violation_of(*model).reference()) violated = model;
   }
-  for (ReplayPlan::Run& replay : plan.runs) replay.check = check(with_keeps, "\"$again\"/" + (repeats ? replay.name + "/" : "") + replay.files.front().second);
-  if (repeats) plan.check = check(models, plan.runs.back().files.front().first);
   const bool seen_by_subject = run.grade == Grade::known || run.grade == Grade::invariant_broken || run.grade == Grade::assertion_failed || run.grade == Grade::server_exited || run.grade == Grade::not_available;
   if (seen_by_subject || (run.broken && (subject.traits().validates || one.expect.breaks_invariant))) {
-    plan.message = !run.what.empty() ? run.what : std::string(traits_of(one.source()).broken);
-    plan.status = 1;
-    plan.failure = saved_finding(run);
+    saved.message = !run.what.empty() ? run.what : std::string(traits_of(one.source()).broken);
+    saved.status = 1;
+    saved.failure = saved_finding(run);
   } else if (run.grade == Grade::nothing_done || (subject.traits().validates && run.grade == Grade::undecided)) {
-    plan.message = run.what;
-    plan.status = 3;
+    saved.message = run.what;
+    saved.status = 3;
   }
-  if (violated != nullptr) plan.failure = SavedFailure::of(*violated, check({violated}, ""));
+  if (violated != nullptr) saved.failure = SavedFailure::of(*violated);
   const std::string title = one.name() + ", seed " + std::to_string(run.seed) + (run.what.empty() ? "" : ": " + run.what);
-  evidence.write(folder + "/" + kReplayPlanFile, plan_json(plan));
+  evidence.write(folder + "/" + kSavedRunFile, saved_run_json(saved));
   evidence.write(folder + "/" + kReplayScript, replay_script(title, site.program), true);
 
   if (subject.reading().object) evidence.write(folder + "/" + object_file(one), subject.reading().object->source());

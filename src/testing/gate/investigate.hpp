@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "src/testing/gate/config.hpp"
-#include "src/testing/gate/evidence.hpp"
-#include "src/testing/gate/result.hpp"
+#include "src/testing/gate/config/config.hpp"
+#include "src/testing/gate/results/evidence.hpp"
+#include "src/testing/gate/results/result.hpp"
 #include "src/testing/gate/run.hpp"
 #include "src/testing/gate/usual_lines.hpp"
 #include "src/testing/search/shrink.hpp"
@@ -30,9 +30,6 @@ struct KeptRun {
 
 /// Makes the symptom with this identity the one that the run is shrunk for and reported by.
 void turn_to(KeptRun& kept, const std::string& identity);
-
-/// What a run fails by, or nothing.
-[[nodiscard]] std::optional<run::Finding> finding_of(const Case& one, const Run& run);
 
 /// How the configuration has a run of this case shrunk.
 [[nodiscard]] run::ShrinkOptions shrink_options(const Case& one, const Config& config, const run::Site& site);
@@ -59,5 +56,8 @@ void explain_failure(const History& history, const Counterexample& counterexampl
 
 /// Writes what a run that is not looked into has beside its history: result.json, repro.sh and report.html.
 void write_account(const KeptRun& kept);
+
+/// What a run fails by, or nothing.
+[[nodiscard]] std::optional<run::Finding> finding_of(const Case& one, const Run& run);
 
 }  // namespace clio::gate

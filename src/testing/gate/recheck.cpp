@@ -10,12 +10,12 @@
 #include <optional>
 #include <set>
 
-#include "adapters/json/configuration_text.hpp"
-#include "adapters/text/shell_word.hpp"
+#include "base/json/configuration_text.hpp"
+#include "base/text/shell_word.hpp"
 #include "checker/support/ordered_work.hpp"
-#include "src/testing/gate/check_line.hpp"
-#include "src/testing/gate/checks.hpp"
-#include "src/testing/gate/evidence.hpp"
+#include "src/testing/saved_runs/check_line.hpp"
+#include "src/testing/gate/results/checks.hpp"
+#include "src/testing/gate/results/evidence.hpp"
 #include "src/testing/gate/gate.hpp"
 #include "src/testing/gate/investigate.hpp"
 #include "src/support/json/members.hpp"

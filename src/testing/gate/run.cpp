@@ -9,17 +9,18 @@
 #include <cstdio>
 #include <span>
 
-#include "adapters/moved_times.hpp"
+#include "adapters/load/moved_times.hpp"
 #include "checker/history/updates.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/measures/write_visibility.hpp"
-#include "src/testing/gate/checks.hpp"
-#include "src/testing/gate/known.hpp"
-#include "src/testing/gate/mechanism.hpp"
+#include "src/testing/gate/results/checks.hpp"
+#include "src/testing/gate/known/known.hpp"
+#include "src/testing/gate/known/mechanism.hpp"
 #include "src/testing/gate/slow_recovery.hpp"
 #include "src/analysis/judgement/advice.hpp"
 #include "src/analysis/judgement/leniency.hpp"
 #include "src/analysis/judgement/violations.hpp"
+#include "src/testing/saved_runs/check_line.hpp"
 #include "src/testing/search/unmatched_responses.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
@@ -183,12 +184,8 @@ std::string hex_text(std::uint64_t hash) {
 }
 
 CheckOptions check_options(const Case& one, const Config& config, bool explain) {
-  CheckOptions options;
-  options.explain = explain;
-  options.limits.time = options.limits.explain_time = one.limits.timeout;
-  options.limits.memory_bytes = one.limits.memory_mib << 20;
+  CheckOptions options = clio::check_options(one, explain);
   options.limits.interrupted = config.interrupted;
-  options.future_reads = one.is_timed_by_clio() ? FutureReads::forbidden : FutureReads::told;
   return options;
 }
 

@@ -10,9 +10,9 @@
 
 #include "checker/check.hpp"
 #include "checker/history/history.hpp"
-#include "src/testing/gate/config.hpp"
-#include "src/testing/gate/staleness.hpp"
-#include "src/testing/gate/symptom.hpp"
+#include "src/testing/gate/config/config.hpp"
+#include "src/testing/gate/results/staleness.hpp"
+#include "src/testing/gate/known/symptom.hpp"
 #include "src/testing/search/shrink.hpp"
 
 namespace clio::gate {
@@ -41,10 +41,11 @@ struct Run : run::Figures {
   bool broken = false;                         ///< an invariant or an assertion broke; of maelstrom: the run is invalid, and no node has crashed
   bool has_mechanism = false;                  ///< it catches a canary that names its mechanism
   std::vector<std::string> known;              ///< the names of the known failures that it has
+  std::string uncoded_known;                   ///< the sentence of the first of these, if its finding has no code
   bool ended_early = false;                    ///< by one of these
   std::map<std::string, std::set<std::string>> excused;  ///< by these names: the identities of the symptoms that they match
   std::vector<Symptom> symptoms;               ///< of a failing run: those that are not known, the violations first; `bug` is the identity of one
-  std::vector<KnownFailure> entries;           ///< what a shard of an earlier version has proposed, which has no symptoms
+  std::vector<KnownFailure> entries;           ///< suggested by a shard that does not list its symptoms
   std::uint64_t hash = 0;                      ///< as in RunRecord
   run::Coverage coverage;
   std::vector<std::uint64_t> log_patterns;     ///< as in RunRecord; a shard passes on only the new ones of its passing runs

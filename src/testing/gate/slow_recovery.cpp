@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 
 namespace clio::gate {
 namespace {

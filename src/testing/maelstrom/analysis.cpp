@@ -11,7 +11,7 @@
 #include "adapters/formats/jepsen/values.hpp"
 #include "adapters/formats/jepsen_log/jepsen_log.hpp"
 #include "adapters/formats/maelstrom/maelstrom.hpp"
-#include "adapters/gaps.hpp"
+#include "adapters/lint/gaps.hpp"
 #include "src/analysis/report/text.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/maelstrom/analysis/error_text.hpp"
@@ -360,7 +360,7 @@ void print_findings(std::ostream& out, const Analysis& analysis, const Run& run,
   if (analysis.validity != Validity::valid) {
     for (const std::string& hint : run.hints) paragraph(palette.faint("i"), hint);
   }
-  for (const std::string& remark : run.remarks) paragraph(palette.faint("i"), remark);
+  for (const Warning& remark : run.remarks) paragraph(palette.faint("i"), remark.text);
 }
 
 }  // namespace clio::maelstrom

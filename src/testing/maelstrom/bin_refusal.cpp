@@ -7,7 +7,7 @@
 #include <fstream>
 #include <system_error>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 
 namespace clio::maelstrom {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "adapters/json/json_cursor.hpp"
+#include "base/json/json_cursor.hpp"
 
 namespace clio::maelstrom {
 

@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <map>
 
-#include "adapters/json/json_cursor.hpp"
+#include "base/json/json_cursor.hpp"
 #include "src/testing/maelstrom/fields.hpp"
 
 namespace clio::maelstrom {

@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 
 namespace clio::maelstrom {
 namespace {
@@ -36,7 +36,7 @@ void Mistakes::add(Mistake mistake) {
   const auto has_other_reason = [&](const Mistake& earlier) { return !earlier.reason.empty() && earlier.reason != mistake.reason; };
   if (!mistake.reason.empty() && std::count_if(all_.begin(), all_.end(), has_other_reason) >= kReasonsMax) {
     mistake.text = "failed in a run that has too many different failures to keep them all";
-    mistake.reason = mistake.fatal_line = mistake.released_line = mistake.last_words = mistake.text;
+    mistake.reason = mistake.fatal_line = mistake.crash_report_line = mistake.last_words = mistake.text;
     mistake.frames.clear();
   }
   const auto same = [&](const Mistake& earlier) {

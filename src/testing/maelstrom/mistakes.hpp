@@ -35,7 +35,7 @@ struct Mistake {
   std::string last_words = {};
   std::string fatal_line = {};          ///< the node's error message, or its last error lines if it exited
   std::vector<run::Frame> frames = {};  ///< the stack trace, innermost frame first
-  std::string released_line = {};       ///< `fatal_line` as Clio 0.6 computed it, so that older `known` entries still match
+  std::string crash_report_line = {};   ///< as in run::Finding
 
   /// Returns the whole message: "n1, in line 3 of its output, wrote ...".
   [[nodiscard]] std::string sentence() const;

@@ -10,7 +10,7 @@
 #include <numeric>
 #include <utility>
 
-#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/maelstrom/fields.hpp"
@@ -154,7 +154,7 @@ NemesisEvent partition_event(const Fault& fault, const Test& test) {
 std::vector<Fault> faults_of(const Test& test) {
   if (test.scenario) return *test.scenario->schedule;
   if (test.faults) return *test.faults;
-  if (test.swarm) return schedule_of(world_of(test));
+  if (test.swarm) return schedule_of(profile_of(test));
   std::vector<Fault> faults;
   const std::vector<Fault::Kind> kinds = nemeses();
   for (std::size_t number = 0; number < kinds.size(); ++number) {
@@ -177,7 +177,7 @@ std::vector<Fault> faults_of(const Test& test) {
 }
 
 Scenario kill_settings_of(const Test& test) {
-  Scenario settings = world_of(test);
+  Scenario settings = profile_of(test);
   if (test.swarm || std::ranges::count(test.nemeses, Fault::Kind::crash) == 0) return settings;
   settings.faults = run::faults_named(*type_of(Fault::Kind::crash).in_nodes).value();
   settings.duration = test.time_limit;

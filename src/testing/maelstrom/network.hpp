@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "src/simulator/run/fault_runner.hpp"
+#include "src/simulator/faults/fault_runner.hpp"
 #include "src/testing/maelstrom/journal.hpp"
 #include "src/testing/maelstrom/test.hpp"
 

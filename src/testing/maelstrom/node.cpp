@@ -6,7 +6,7 @@
 #include <ostream>
 #include <utility>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/testing/maelstrom/fields.hpp"
 #include "src/testing/maelstrom/output_line.hpp"
@@ -231,7 +231,7 @@ void Node::ended(const run::Ending& ending) {
                                                                  : "",
         .fatal_line = reason ? reason->fatal_line() : "",
         .frames = reason ? reason->frames : std::vector<run::Frame>(),
-        .released_line = reason ? reason->whole_line() : ""});
+        .crash_report_line = reason ? reason->whole_line() : ""});
   around_.journal.of_node(Journal::What::stopped, address_, how);
   log_.mark(how);
   forget_life();

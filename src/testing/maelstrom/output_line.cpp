@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "src/testing/maelstrom/fields.hpp"
 
 namespace clio::maelstrom {

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "adapters/json/shallow_json.hpp"
+#include "base/json/shallow_json.hpp"
 #include "src/analysis/report/html/page.hpp"
 #include "src/support/text/words.hpp"
 
@@ -100,7 +100,7 @@ std::vector<TestOutcome::Finding> page_findings(const ShownRun& shown, const Jud
   if (shown.analysis.validity != Validity::valid) {
     for (const std::string& hint : shown.run.hints) add("hint", hint, analyzed.end());
   }
-  for (const std::string& remark : shown.run.remarks) add("remark", remark, analyzed.end());
+  for (const Warning& remark : shown.run.remarks) add("remark", remark.text, analyzed.end());
   return findings;
 }
 

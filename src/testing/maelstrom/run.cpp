@@ -14,12 +14,12 @@
 #include <system_error>
 #include <utility>
 
-#include "adapters/input/temporary.hpp"
-#include "adapters/text/shell_word.hpp"
-#include "src/simulator/run/aimed_crashes.hpp"
+#include "base/files/temporary.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/runtime/crash_reason.hpp"
+#include "src/simulator/runtime/debugger_stop.hpp"
 #include "src/simulator/runtime/line_patterns.hpp"
-#include "src/simulator/runtime/visit.hpp"
+#include "src/simulator/swarm/aimed_crashes.hpp"
 #include "src/simulator/tracer/simulator.hpp"
 #include "src/support/text/replace_all.hpp"
 #include "src/support/text/words.hpp"
@@ -75,7 +75,7 @@ class Conductor final : private run::FaultRunner::Nodes {
     run_.invoked = workers_->invoked();
     run_.faults = fault_runner_.as_run();
     run_.hints = services_->hints();
-    for (Warning& remark : runtime_.remarks()) run_.remarks.push_back(std::move(remark.text));
+    for (Warning& remark : runtime_.remarks()) run_.remarks.push_back(std::move(remark));
     return std::move(run_);
   }
 
@@ -218,7 +218,7 @@ class Conductor final : private run::FaultRunner::Nodes {
 
   [[nodiscard]] run::FaultEffects fault_effects() const {
     run::FaultEffects effects = fault_runner_.effects();
-    if (!test_.scenario) add_asked(test_.nemeses, effects), add_asked(world_, /*managed=*/false, effects);
+    if (!test_.scenario) add_asked(test_.nemeses, effects), add_asked(profile_, /*managed=*/false, effects);
     // All messages go through this network. If the nodes send each other none, then its faults have missed nothing.
     for (const Fault::Kind kind : {Fault::Kind::partition, Fault::Kind::loss, Fault::Kind::duplication}) {
       if (!network_.nodes_have_talked()) effects.erase(std::string(name_of(kind)));
@@ -283,7 +283,7 @@ class Conductor final : private run::FaultRunner::Nodes {
   std::unique_ptr<Services> services_;
   std::unique_ptr<Workers> workers_;
   const LinePatterns fail_on_ = LinePatterns::of(test_.fail_on).value();
-  const Scenario world_ = world_of(test_);
+  const Scenario profile_ = profile_of(test_);
   const Scenario kill_settings_ = kill_settings_of(test_);
   run::FaultRunner fault_runner_;
   std::optional<run::AimedCrashes> aimed_;
@@ -335,7 +335,7 @@ Result<Run, std::string> run_test(const Test& test, const Outputs& outputs) {
       replace_all(command, "{folder}", shell_quoted(runtime.value()->seen_folder() + "/n" + std::to_string(node)));
       return command;
     };
-    plan_asked_visit({*runtime.value(), 0, test.nodes, data.path(), fill});
+    plan_debugger_stop({*runtime.value(), 0, test.nodes, data.path(), fill});
     Run run = Conductor(*runtime.value(), test, outputs).run();
     if (!outputs.folder.empty()) keep_node_data(test, data.path(), outputs.folder / "node-data");
     return run;

@@ -25,9 +25,9 @@ struct Run {
   /// The operations of the main phase. The run can be reproduced from these operations, `faults` and the seed.
   std::vector<run::Invoked> invoked = {};
   std::vector<Fault> faults = {};
-  Micros began = 0;                       ///< when the main phase began, on the clock of the history
-  std::vector<std::string> hints = {};    ///< hints about surprising behaviour of the services, to show if the run fails
-  std::vector<std::string> remarks = {};  ///< the runtime's warnings, for example about nondeterministic programs
+  Micros began = 0;                     ///< when the main phase began, on the clock of the history
+  std::vector<std::string> hints = {};  ///< hints about surprising behaviour of the services, to show if the run fails
+  std::vector<Warning> remarks = {};    ///< the runtime's warnings, for example about nondeterministic programs
   /// Why the run ended early, for example because a node did not reply to `init`, a signal arrived, or a thread was spinning. Empty if the
   /// run finished. A run that ended early is never valid.
   std::string abandoned = {};

@@ -97,7 +97,7 @@ run::Finding common_finding(const Test& test, const Run& run, const Finding& fin
 
 run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Finding>& findings, const std::string& located) {
   run::RunRecord record{.invoked = run.invoked, .schedule = run.faults};
-  for (const std::string& remark : run.remarks) record.remarks.push_back({"simulator", remark});
+  for (const Warning& remark : run.remarks) record.remarks.push_back(remark);
   for (const Mistake& mistake : run.mistakes) {
     if (mistake.weight == Mistake::Weight::warning) {
       record.remarks.push_back({mistake.kind, "a node made a protocol mistake (" + mistake.kind +
@@ -114,7 +114,7 @@ run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Fin
                                  .line = printable(mistake.last_words),
                                  .fatal_line = printable(mistake.fatal_line),
                                  .frames = mistake.frames,
-                                 .released_line = printable(mistake.released_line)});
+                                 .crash_report_line = printable(mistake.crash_report_line)});
     }
   }
   if (record.findings.empty() && !run.abandoned.empty() && !run.reached_limit)

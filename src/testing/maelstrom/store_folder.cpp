@@ -12,7 +12,7 @@
 #include <sstream>
 #include <system_error>
 
-#include "adapters/json/configuration_text.hpp"
+#include "base/json/configuration_text.hpp"
 #include "src/simulator/run/coverage_json.hpp"
 #include "src/simulator/run/ending_json.hpp"
 #include "src/support/text/usage_error.hpp"
@@ -56,12 +56,14 @@ void replace_store_link(const fs::path& link, const fs::path& target, const fs::
 }
 
 nlohmann::ordered_json run_file_of(const std::vector<std::string>& options, const Run& run) {
+  std::vector<std::string> remarks;
+  for (const Warning& remark : run.remarks) remarks.push_back(remark.text);
   nlohmann::ordered_json json{{"maelstrom_run", kRunFileVersion},
                               {"options", options},
                               {"began", run.began},
                               {"abandoned", run.abandoned},
                               {"hints", run.hints},
-                              {"remarks", run.remarks},
+                              {"remarks", remarks},
                               {"mistakes", nlohmann::ordered_json::array()}};
   for (const Mistake& mistake : run.mistakes) {
     json["mistakes"].push_back({{"kind", mistake.kind},
@@ -91,7 +93,7 @@ void read_run_file(const nlohmann::ordered_json& json, StoredRun& stored) {
   json.at("abandoned").get_to(run.abandoned);
   run.reached_limit = json.value("reached_limit", false);
   json.at("hints").get_to(run.hints);
-  json.at("remarks").get_to(run.remarks);
+  for (const std::string& text : json.at("remarks").get<std::vector<std::string>>()) run.remarks.push_back({"simulator", text});
   for (const nlohmann::ordered_json& one : json.at("mistakes")) {
     const auto* weight = std::find(kStoredWeights.begin(), kStoredWeights.end(), one.at("weight").get<std::string>());
     if (weight == kStoredWeights.end())

@@ -5,9 +5,9 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "adapters/asked_durations.hpp"
 #include "adapters/formats/jepsen/dialect.hpp"
 #include "adapters/formats/jepsen/read_maps.hpp"
+#include "adapters/load/asked_durations.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/updates.hpp"
@@ -128,8 +128,7 @@ run::RunRecord stored_record(const std::filesystem::path& folder, const std::str
       const nlohmann::json& quantiles = workload["stable-latencies"];
       record.figures.stable = {.runs = 1, .median_ms = quantiles.at("0.5"), .greatest_ms = quantiles.at("1")};
     }
-    if (std::ifstream tested(folder / "tested.json"); tested)
-      record.coverage = nlohmann::json::parse(tested);  // earlier versions have none
+    if (std::ifstream tested(folder / "tested.json"); tested) record.coverage = nlohmann::json::parse(tested);
   } catch (const std::exception&) {
     return damaged();
   }

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <cmath>
 
-#include "src/simulator/run/fault_table.hpp"
-#include "src/simulator/run/network.hpp"
-#include "src/simulator/run/time_scale.hpp"
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/faults/network.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
+#include "src/simulator/scenario/time_scale.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/testing/maelstrom/run.hpp"
@@ -51,23 +51,23 @@ Result<run::Swarm, std::string> swarm_of_nodes(std::string_view list) {
   return swarm;
 }
 
-Scenario world_of(const Test& test) {
-  Scenario world{.seed = test.seed, .nodes = test.nodes.size()};
-  if (!test.swarm) return world;
-  world.faults.swarm = test.swarm;
-  world.faults.swarm->scale = scale_of(test);
-  run::draw_world(world, {});
-  if (test.runtime != RuntimeKind::sim) world.faults.clock_every = 0;
+Scenario profile_of(const Test& test) {
+  Scenario profile{.seed = test.seed, .nodes = test.nodes.size()};
+  if (!test.swarm) return profile;
+  profile.faults.swarm = test.swarm;
+  profile.faults.swarm->scale = scale_of(test);
+  run::draw_profile(profile, {});
+  if (test.runtime != RuntimeKind::sim) profile.faults.clock_every = 0;
   // Maelstrom calls a run invalid in which some kind of operation never succeeds. So the last third is calm.
-  world.duration = test.time_limit / 3 * 2;
-  if (test.scenario) world.schedule = test.scenario->schedule;
-  return world;
+  profile.duration = test.time_limit / 3 * 2;
+  if (test.scenario) profile.schedule = test.scenario->schedule;
+  return profile;
 }
 
 Test with_seed(Test test, std::uint64_t seed) {
   test.seed = seed;
   if (!test.swarm) return test;
-  run::Random random = run::Random(seed).fork(run::kWorld).fork(run::hash_of("maelstrom"));
+  run::Random random = run::Random(seed).fork(run::kProfile).fork(run::hash_of("maelstrom"));
   const auto draw = [&]<class Value>(std::string_view option, Value& setting, auto value) {
     if (!test.given.contains(option)) setting = static_cast<Value>(value);
   };
@@ -81,19 +81,19 @@ Test with_seed(Test test, std::uint64_t seed) {
   draw("--max-writes-per-key", test.max_writes_per_key, random.across(8, 64));
   draw("--topology", test.topology, random.below(std::size(kTopologyNames)));
   draw("--latency-dist", test.latency_distribution, random.below(std::size(kLatencyDistributionNames)));
-  draw("--latency", test.latency, world_of(test).faults.lag / kMillisecond * kMillisecond);
+  draw("--latency", test.latency, profile_of(test).faults.lag / kMillisecond * kMillisecond);
   return test;
 }
 
-std::vector<Fault> schedule_of(const Scenario& world) {
+std::vector<Fault> schedule_of(const Scenario& profile) {
   std::vector<Fault> schedule;
   for (const auto& [kind, ratio] :
-       {std::pair{Fault::Kind::loss, world.faults.loss}, {Fault::Kind::duplication, world.faults.duplication}}) {
-    if (ratio > 0) schedule.push_back({.kind = kind, .until = world.duration, .ratio = ratio});
+       {std::pair{Fault::Kind::loss, profile.faults.loss}, {Fault::Kind::duplication, profile.faults.duplication}}) {
+    if (ratio > 0) schedule.push_back({.kind = kind, .until = profile.duration, .ratio = ratio});
   }
-  for (Fault& fault :
-       draw_schedule(world.faults, world.nodes, world.nodes, false, world.duration, run::Random(world.seed).fork(run::kSchedule))) {
-    list_blocked_links(fault, world.nodes);
+  for (Fault& fault : draw_schedule(profile.faults, profile.nodes, profile.nodes, false, profile.duration,
+                                    run::Random(profile.seed).fork(run::kSchedule))) {
+    list_blocked_links(fault, profile.nodes);
     schedule.push_back(std::move(fault));
   }
   return schedule;

@@ -23,11 +23,11 @@ inline constexpr std::string_view kDrawnOptions[] = {"--concurrency", "--time-li
 
 /// Returns the fault profile that the test's swarm generates from the seed. The profile's faults end before the test's time limit. Without
 /// a swarm, the profile has no faults.
-[[nodiscard]] Scenario world_of(const Test& test);
+[[nodiscard]] Scenario profile_of(const Test& test);
 /// Generates the fault schedule for a fault profile.
-[[nodiscard]] std::vector<Fault> schedule_of(const Scenario& world);
+[[nodiscard]] std::vector<Fault> schedule_of(const Scenario& profile);
 
-/// Measures the swarm's time scale (the failover time) in one or two runs; see src/simulator/run/time_scale.hpp.
+/// Measures the swarm's time scale (the failover time) in one or two runs; see src/simulator/scenario/time_scale.hpp.
 [[nodiscard]] Micros time_scale_of(Test test);
 
 }  // namespace clio::maelstrom

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 
 namespace clio::maelstrom {
 

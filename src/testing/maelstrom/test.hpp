@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "checker/history/value.hpp"
-#include "src/simulator/run/random.hpp"
-#include "src/simulator/run/scenario.hpp"
-#include "src/simulator/run/world.hpp"
 #include "src/simulator/runtime/runtime.hpp"
+#include "src/simulator/scenario/random.hpp"
+#include "src/simulator/scenario/scenario.hpp"
+#include "src/simulator/swarm/fault_profile.hpp"
 
 /// Tests of programs that speak Maelstrom's protocol (docs/maelstrom.md).
 namespace clio::maelstrom {

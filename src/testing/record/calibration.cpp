@@ -8,7 +8,7 @@
 #include "checker/support/listed.hpp"
 #include "checker/support/number_text.hpp"
 #include "src/simulator/run/coverage.hpp"
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/simulator/servers/node_images.hpp"
 #include "src/simulator/servers/server_file.hpp"
 #include "src/support/text/server_urls.hpp"

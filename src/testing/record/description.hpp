@@ -12,10 +12,10 @@
 
 #include "checker/models/catalogue.hpp"
 #include "src/simulator/run/reading.hpp"
-#include "src/simulator/run/world.hpp"
 #include "src/simulator/runtime/log_rules.hpp"
 #include "src/simulator/servers/server_faults.hpp"
 #include "src/simulator/servers/servers_to_run.hpp"
+#include "src/simulator/swarm/fault_profile.hpp"
 #include "src/testing/record/calibration.hpp"
 #include "src/testing/record/settings.hpp"
 
@@ -105,6 +105,8 @@ struct TestDescription {
   [[nodiscard]] SubjectKinds kind() const;
   [[nodiscard]] bool is(SubjectKinds kinds) const { return (kind() & kinds) != 0; }
   [[nodiscard]] bool simulated() const { return runtime == RuntimeKind::sim; }
+  /// If so, one clock has taken all times of a history, and no read can return a write from its future.
+  [[nodiscard]] bool is_timed_by_clio() const { return !is(kCommand); }
   /// True if the run fails when a server exits unexpectedly or does not recover.
   [[nodiscard]] bool judges_servers() const { return is(simulated() ? kStartedServers : kOwnServers); }
   /// True if the user has set no limit on the time in which simulated servers must recover.

@@ -5,11 +5,12 @@
 #include <bit>
 #include <filesystem>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/listed.hpp"
 #include "src/simulator/runtime/line_patterns.hpp"
 #include "src/store/core/entry.hpp"
+#include "src/testing/record/fields.hpp"
 
 namespace clio {
 namespace {
@@ -20,22 +21,14 @@ constexpr TestMember kTestMembers[] = {
     {"runtime", kRunByClio | kMaelstrom, kRunByClio | kMaelstrom},
     {"settings", kWithSettings, kWithSettings},
     {"workloads", kWithSettings | kMaelstrom, kWithSettings | kMaelstrom},
-    {"key_prefix", kWithClients, kWithClients},
-    {"choose", kOwnServers, kOwnServers},
     {"seeds_per_start", kStartedServers, kStartedServers},
     {"calibration", kStartedServers, kStartedServers},
-    {"fail_on", kStartedServers | kMaelstrom, kStartedServers | kMaelstrom},
-    {"finally", kStartedServers, kStartedServers},
-    {"agree", kStartedServers, kStartedServers},
-    {"never_falls", kStartedServers, kStartedServers},
-    {"leader", kStartedServers, kStartedServers},
     {"available", kRunByClio, kProtocol | kOwnServers, "for Maelstrom, use its --availability option"},
     {"invariants", kRunByClio, kStartedServers},
     {"format", kWithClients | kCommand, kWithClients | kCommand},
     {"version_order", kWithClients | kCommand | kProtocol, kWithClients | kCommand | kProtocol},
     {"columns", kCommand, kCommand, "runs with a client are always recorded in Clio's own format"},
     {"settled_after", kCommand, kCommand, "Clio does the final reads itself, after the pause set by \"settle\""},
-    {.name = "path", .simulated = kStartedServers, .in_real_time = kStartedServers, .of_subject = false},
     {.name = "scenario", .simulated = kRunByClio, .in_real_time = kRunByClio, .of_subject = false},
     {.name = "folder", .simulated = kRunByClio, .in_real_time = kRunByClio, .of_subject = false},
     {.name = "trace", .simulated = kRunByClio, .in_real_time = kRunByClio, .of_subject = false},
@@ -56,6 +49,7 @@ constexpr std::pair<std::string_view, std::string_view> kSettingsOfOneProtocol[]
 
 TestMember member_called(std::string_view name) {
   if (const Setting* const setting = setting_named(name)) return {name, setting->kinds, setting->kinds};
+  if (const TestField* const field = test_field_named(name)) return {name, field->kinds, field->kinds};
   const auto* const found = std::ranges::find(kTestMembers, name, &TestMember::name);
   CLIO_ASSERT(found != std::end(kTestMembers));
   return *found;
@@ -63,12 +57,13 @@ TestMember member_called(std::string_view name) {
 
 std::optional<std::string> objection_to_login(const ServersToRun& servers, const Spelling& spelling) {
   for (const auto& [name, value] : servers.login) {
+    if (!value) continue;
     std::string text = spelling.name(name);
     if (servers.at.empty())
       return text.append(" requires ").append(spelling.name("at")).append(", because it applies only to servers that are already running");
-    if (value.empty()) return text.append(" is empty");
-    if (std::error_code unknown; name != "user" && std::filesystem::is_other(value, unknown)) {
-      text.append(": ").append(value).append(" must be a regular file, because each client process reads it separately");
+    if (value->empty()) return text.append(" is empty");
+    if (std::error_code unknown; name != "user" && std::filesystem::is_other(*value, unknown)) {
+      text.append(": ").append(*value).append(" must be a regular file, because each client process reads it separately");
       return text.append(name == "password-file" ? "; set CLIO_PASSWORD instead" : "");
     }
   }

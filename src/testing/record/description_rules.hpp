@@ -12,7 +12,7 @@
 // Defines which options apply to which kind of test, and which options conflict. The command line and the gate share these rules.
 namespace clio {
 
-/// Describes a test option that is not one of the settings in settings.hpp.
+/// Describes a test option that is neither a setting (settings.hpp) nor a field (fields.hpp).
 struct TestMember {
   std::string_view name;
   SubjectKinds simulated, in_real_time;  ///< the kinds of test that accept this option, in each runtime

@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "src/store/net/connection.hpp"
-#include "src/simulator/run/network.hpp"
+#include "src/simulator/faults/network.hpp"
 
 namespace clio {
 

@@ -5,13 +5,15 @@
 #include <algorithm>
 #include <vector>
 
-#include "adapters/text/shell_word.hpp"
-#include "src/simulator/run/fault_table.hpp"
+#include "base/text/shell_word.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
+#include "src/support/text/replace_all.hpp"
 #include "src/support/text/secrets.hpp"
 #include "src/support/text/server_urls.hpp"
 #include "src/testing/record/description_rules.hpp"
+#include "src/testing/record/fields.hpp"
 
 namespace clio {
 namespace {
@@ -38,47 +40,37 @@ std::string short_fault_list(const run::Faults& faults, RuntimeKind runtime, con
   return joined(names, ",");
 }
 
+/// Returns the texts that may contain passwords.
+std::vector<std::string*> commands_of(TestDescription& test) {
+  if (auto* const command = std::get_if<HistoryCommand>(&test.what)) return {&command->line};
+  if (auto* const nodes = std::get_if<MaelstromProgram>(&test.what)) return {&nodes->options};
+  auto* const servers = std::get_if<ServersToRun>(&test.what);
+  if (servers == nullptr) return {};
+  std::vector commands{&servers->system, &servers->server, &servers->first_server, &servers->client, &servers->api};
+  for (auto& [name, command] : servers->finally) commands.push_back(&command);
+  for (std::string& choice : servers->choose) commands.push_back(&choice);
+  return commands;
+}
+
 }  // namespace
 
 std::string options_of(const TestDescription& test, run::Scenario usual, const std::string& scenario_file, Seed seed) {
-  const ServersToRun& servers = test.servers();
+  const FieldValues values = field_values(test);
   const run::Scenario& config = test.scenario;
   if (scenario_file.empty() && !config.faults.swarm && !config.plan) usual.duration = default_duration(config.workload, usual);
   std::string text;
   const auto add = [&text](std::string_view name, const std::string& value) {
     text += (text.empty() ? "--" : " --") + std::string(name) + " " + shell_quoted(value);
   };
-  if (!servers.server.empty()) add("server", servers.server);
-  if (!servers.server_file.empty()) add("server-file", servers.server_file);
-  const compose::Request& compose = servers.compose;
-  for (const auto& [name, values] : {std::pair("compose", &compose.files),
-                                     {"without", &compose.without},
-                                     {"once", &compose.once},
-                                     {"role", &compose.roles},
-                                     {"images", &servers.images}}) {
-    for (const std::string& value : *values) add(name, value);
+  for (const TestField& field : test_fields()) {
+    for (const TestField::Texts& arguments : field.arguments(values)) {
+      text += (text.empty() ? "" : " ") + field.option();
+      for (const std::string& argument : arguments) text += " " + shell_quoted(argument);
+    }
   }
-  if (!servers.client.empty()) add("client", servers.client);
-  if (!servers.api.empty()) add("client-api", servers.api);
-  if (!servers.first_server.empty()) add("first-server", servers.first_server);
-  if (servers.start.first_id != 0) add("first-id", std::to_string(servers.start.first_id));
-  if (servers.start.in_order) text += " --start-in-order";
-  if (servers.start.own_directory) text += " --own-directory";
-  if (!servers.system.empty()) add("system", servers.system);
-  if (!servers.at.empty()) add("at", servers.at);
-  text += servers.login_options();
   if (test.is(kKnownSystem)) text += " --launch";
   if (test.judges_servers()) add("runtime", test.simulated() ? "sim" : "tcp");
   if (!scenario_file.empty()) add("scenario", scenario_file);
-  for (const std::string& pattern : test.expect.fail_on) add("fail-on", pattern);
-  for (const std::string& pattern : test.expect.rules.agree) add("agree", pattern);
-  for (const std::string& pattern : test.expect.rules.never_falls) add("never-falls", pattern);
-  for (const auto& [name, command] : servers.finally)
-    text.append(" --finally ").append(shell_quoted(name)).append(" ").append(shell_quoted(command));
-  if (!servers.leader.empty()) add("leader", servers.leader);
-  for (const std::string& choice : servers.choose) add("choose", choice);
-  for (const std::string& folder : servers.path) add("path", folder);
-  if (servers.key_prefix) add("key-prefix", *servers.key_prefix);
 
   for (const Setting& setting : settings()) {
     const std::string_view name = setting.name;
@@ -94,12 +86,22 @@ std::string options_of(const TestDescription& test, run::Scenario usual, const s
 }
 
 TestDescription without_passwords(TestDescription test) {
-  auto& servers = std::get<ServersToRun>(test.what);
-  for (std::string* command : {&servers.system, &servers.server, &servers.first_server, &servers.client, &servers.api})
-    *command = Secrets(*command).command();
-  for (auto& [name, command] : servers.finally) command = Secrets(command).command();
-  servers.at = urls_without_passwords(servers.at);
+  for (std::string* command : commands_of(test)) *command = Secrets(*command).command();
+  if (auto* const servers = std::get_if<ServersToRun>(&test.what)) servers->at = urls_without_passwords(servers->at);
   return test;
+}
+
+bool has_hidden_password(TestDescription test) {
+  const auto is_hidden = [](const std::string* text) { return text->find(Secrets::kHidden) != std::string::npos; };
+  return std::ranges::any_of(commands_of(test), is_hidden) || (test.is(kWithClients) && is_hidden(&test.servers().at));
+}
+
+void restore_passwords(TestDescription& test, TestDescription original) {
+  const std::vector<std::string*> commands = commands_of(test), originals = commands_of(original);
+  for (std::size_t i = 0; i < std::min(commands.size(), originals.size()); ++i) {
+    const Secrets secrets(*originals[i]);
+    if (!secrets.empty()) replace_all(*commands[i], secrets.command(), *originals[i]);
+  }
 }
 
 run::Scenario default_scenario(const TestDescription& test) {

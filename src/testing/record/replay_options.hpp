@@ -4,7 +4,7 @@
 
 #include "src/testing/record/description.hpp"
 
-// Builds the `clio record` command that reproduces a run of servers, for users and for repro.sh. Internally, Clio uses an Order instead.
+// Builds the `clio record` command that reproduces a run of servers, for users and for `clio replay`.
 namespace clio {
 
 /// Returns the options of `clio record`, quoted for a shell: "--server 'node {id}' --client ./client --runtime sim --seed 7". The options
@@ -14,6 +14,9 @@ namespace clio {
                                      Seed seed = Seed::given);
 /// Returns a copy of the test in which the passwords in commands are replaced by ***.
 [[nodiscard]] TestDescription without_passwords(TestDescription test);
+[[nodiscard]] bool has_hidden_password(TestDescription test);
+/// Reverses without_passwords() for each command that `original` still has.
+void restore_passwords(TestDescription& test, TestDescription original);
 /// Returns the default scenario for this kind of test.
 [[nodiscard]] run::Scenario default_scenario(const TestDescription& test);
 

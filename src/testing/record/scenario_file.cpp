@@ -12,7 +12,7 @@
 #include "src/testing/record/by_hand.hpp"
 #include "src/support/json/members.hpp"
 #include "src/testing/record/settings.hpp"
-#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 #include "src/store/hand/hand_run.hpp"
 
 namespace clio {
@@ -41,7 +41,7 @@ void read_settings(const OrderedJson& json, store::RunConfig& config) {
   if (const auto wrong = contradiction_in(config)) throw WrongMember{"settings: " + *wrong};
 }
 
-/// Released files write it for a system's own preference.
+/// In a scenario of servers, this stands for the system's own preference.
 constexpr std::string_view kUsualReads = "primary";
 
 void read_settings_of_servers(const OrderedJson& json, ServersScenario& scenario, RuntimeKind runtime, const OwnFaultNames& own) {
@@ -451,7 +451,7 @@ Result<ServersScenario, std::string> read_scenario_of_servers(std::string_view t
   const OrderedJson json = parsed(text);
   Members members(json, "", "the scenario");
   ServersScenario scenario{{.name = members.text("name"), .about = members.text("about")}, default_system_config()};
-  scenario.config.cores = 0;  // older scenarios do not record it
+  scenario.config.cores = 0;  // unless the scenario records it
   read_roles(members.find("roles"), roles, scenario.config);
   if (const OrderedJson* wanted = members.find("settings")) read_settings_of_servers(*wanted, scenario, runtime, own);
   if (const OrderedJson* choices = members.find("choices")) scenario.config.choices = choices_in(*choices);

@@ -10,9 +10,9 @@
 
 #include "checker/support/nearest.hpp"
 #include "checker/support/number_text.hpp"
-#include "src/simulator/run/fault_table.hpp"
-#include "src/simulator/run/time_units.hpp"
-#include "src/simulator/run/world.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
+#include "src/simulator/scenario/time_units.hpp"
+#include "src/simulator/swarm/fault_profile.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/support/text/joined.hpp"
 
@@ -78,8 +78,8 @@ constexpr store::Time kForever = 3600 * store::kSecond;
       CLIO_WRITE { return read_choice(text, PATH, CHOICES); }
 
 // `clio node` shows the groups that begin with "Protocol", and `clio record` only with --help-all.
-constexpr std::string_view kSource = "Other stores", kRunning = "Running servers", kFaults = "Faults and seeds", kAsked = "Workload",
-                           kChecks = "Checks of servers", kLength = "Timeouts and length of the run", kHow = "Protocol settings", kTimers = "Protocol timers";
+constexpr std::string_view kSource = kSourceGroup, kRunning = kRunningGroup, kFaults = "Faults and seeds", kAsked = kWorkloadGroup,
+                           kChecks = kChecksGroup, kLength = "Timeouts and length of the run", kHow = "Protocol settings", kTimers = "Protocol timers";
 constexpr SubjectKinds kWithWorkload = kProtocol | kWithClients, kWithFaults = kProtocol | kStartedServers;
 
 const Setting kSettings[] = {

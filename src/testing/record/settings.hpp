@@ -22,6 +22,9 @@ inline constexpr SubjectKinds kCommand = 32;     ///< any command that writes a 
 inline constexpr SubjectKinds kMaelstrom = 64;   ///< a program that speaks Maelstrom's protocol
 inline constexpr SubjectKinds kStartedServers = kOwnServers | kKnownSystem, kWithClients = kStartedServers | kDeployment | kClientAlone;
 
+// Headings in the help under which fields (fields.hpp) appear too.
+inline constexpr std::string_view kSourceGroup = "Other stores", kRunningGroup = "Running servers", kWorkloadGroup = "Workload", kChecksGroup = "Checks of servers";
+
 /// One thing that can be set of a run: by `clio record --NAME VALUE`, by a member of a scenario, by the gate's configuration.
 /// The table is the only place where such names, their meaning and their checks stand.
 struct Setting {

@@ -27,7 +27,7 @@
 #include "src/store/client/driver.hpp"
 #include "src/store/net/node_process.hpp"
 #include "src/store/run/settling.hpp"
-#include "src/simulator/run/fault_runner.hpp"
+#include "src/simulator/faults/fault_runner.hpp"
 
 namespace clio {
 namespace store {

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <array>
 
-#include "src/simulator/run/fault_table.hpp"
-#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/search/coverage_words.hpp"

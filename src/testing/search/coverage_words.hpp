@@ -8,7 +8,7 @@
 
 #include "src/simulator/run/coverage.hpp"
 
-// Helpers shared by shortfalls.cpp and coverage_text.cpp.
+// Helpers shared by coverage_warnings.cpp and coverage_text.cpp.
 namespace clio::run {
 
 template <class Value, class Predicate>

@@ -1,13 +1,14 @@
 // The faults of a round fit its elections to the microsecond. Without an earlier fault the nodes time out at other moments, and no later
-// fault fits any more. So a scenario of rounds loses little but its end. But its world is known to show the bug, and short runs are cheap.
-// So the adversary plays again in that world, with other seeds and fewer rounds. Repeating the choices of the last rounds finds no more.
+// fault fits any more. So a scenario of rounds loses little but its end. But its profile is known to show the bug, and short runs are
+// cheap. So the adversary plays again in that profile, with other seeds and fewer rounds. Repeating the choices of the last rounds finds no
+// more.
 //
 // Tested by tests/testing/gate/rounds_test.cpp.
 #include "src/testing/search/fewer_rounds.hpp"
 
 #include <utility>
 
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 
 namespace clio::run {
 namespace {
@@ -19,14 +20,14 @@ class ShortRunSearch {
         options_(options),
         budget_(budget),
         wanted_(failing.trial.finding),
-        world_seed_(failing.scenario.seed),
+        profile_seed_(failing.scenario.seed),
         rounds_(failing.scenario.faults.rounds.value().rounds),
         best_(std::move(failing)) {}
 
   FailingDraw shortest() && {
     constexpr std::size_t kFewRounds = 3, kTriesInVainMax = 100;
     cut_end();
-    std::uint64_t seed = world_seed_;
+    std::uint64_t seed = profile_seed_;
     for (std::size_t in_vain = 0; rounds_ > kFewRounds && in_vain < kTriesInVainMax; ++in_vain) {
       if (!fails(++seed, rounds_ * 2 / 3)) continue;
       cut_end();
@@ -50,7 +51,7 @@ class ShortRunSearch {
     budget_.announce(best_.trial.record.invoked.size(), best_.trial.record.schedule.size());
     Scenario scenario = best_.scenario;
     scenario.start_seed = scenario.seed_of_start();
-    scenario.fewer_rounds = {world_seed_, rounds};
+    scenario.fewer_rounds = {profile_seed_, rounds};
     scenario.seed = seed;
     const TemporaryFolder folder;
     Site site = options_.site;
@@ -72,7 +73,7 @@ class ShortRunSearch {
   const ShrinkOptions& options_;
   ShrinkBudget& budget_;
   const Finding wanted_;
-  const std::uint64_t world_seed_;
+  const std::uint64_t profile_seed_;
   std::size_t rounds_;  ///< of the best
   FailingDraw best_;
 };

@@ -14,7 +14,7 @@
 #include <set>
 #include <utility>
 
-#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 #include "src/testing/search/scenario_edits.hpp"
 
 namespace clio::run {

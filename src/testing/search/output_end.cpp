@@ -12,7 +12,7 @@
 #include <fstream>
 #include <string_view>
 
-#include "adapters/text/terminal_escapes.hpp"
+#include "base/text/terminal_escapes.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio::run {

@@ -256,7 +256,7 @@ bool calmer(Shrinker& shrinker) {
   return changed;
 }
 
-bool plainer_world(Shrinker& shrinker) {
+bool plainer_profile(Shrinker& shrinker) {
   bool changed = false;
   const std::vector<std::vector<std::size_t>> sizes = shrinker.subject().cluster_sizes();
   for (std::size_t group = 0; group < sizes.size(); ++group) {

@@ -29,7 +29,7 @@ bool listed_messages(Shrinker& shrinker);
 bool single_messages(Shrinker& shrinker);
 /// Tries three simplifications: using a smaller cluster, resetting each of the server file's `choices` to its first value, and changing
 /// each partition so that it does not cut off clients.
-bool plainer_world(Shrinker& shrinker);
+bool plainer_profile(Shrinker& shrinker);
 /// Tries to disable each of the two checks at the end of a run: that a majority can serve requests, and that every node rejoins.
 bool without_closing_checks(Shrinker& shrinker);
 /// For a run of servers, tries to stop right after the last planned operation, without final reads or time to settle.

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "checker/support/sort_and_unique.hpp"
-#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 
 namespace clio::run {
 namespace {

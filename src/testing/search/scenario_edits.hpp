@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "src/simulator/run/scenario.hpp"
+#include "src/simulator/scenario/scenario.hpp"
 
 // Functions that make a scenario smaller without running it. All of them require a scenario that lists its operations (`plan`) and its
 // faults (`schedule`).

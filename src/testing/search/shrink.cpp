@@ -5,10 +5,10 @@
 // little around it. Delta debugging (leave_out.hpp) then goes over faults and calls. A whole round without a change is the end. The budget
 // only ends the search.
 //
-// Chance comes from named streams (src/simulator/run/random.hpp), so a run with something less differs only by what follows from that. But
-// nodes are chaotic: with one call less they may elect another leader. So a large try is hardly more likely to fail than a small one, and
-// many small ones come before any large one. Final reads stay until the faults are few, because they show a lost write however a failover
-// has moved.
+// Chance comes from named streams (src/simulator/scenario/random.hpp), so a run with something less differs only by what follows from that.
+// But nodes are chaotic: with one call less they may elect another leader. So a large try is hardly more likely to fail than a small one,
+// and many small ones come before any large one. Final reads stay until the faults are few, because they show a lost write however a
+// failover has moved.
 //
 // Cost: at most O(n^2) tries for n calls and faults, and usually some dozens.
 //
@@ -41,7 +41,7 @@ bool any_changes(Shrinker& shrinker, std::initializer_list<bool (*)(Shrinker&)> 
 
 bool shrink_one_round(Shrinker& shrinker) {
   using namespace passes;
-  return any_changes(shrinker, {without_closing_checks, focus, fewer_held_threads, fewer_faults, calmer, listed_messages, plainer_world,
+  return any_changes(shrinker, {without_closing_checks, focus, fewer_held_threads, fewer_faults, calmer, listed_messages, plainer_profile,
                                 focus, without_final_reads, less_idle_time, fewer_other_calls, cut}) ||
          fewer_calls(shrinker) || any_changes(shrinker, {fewer_steps, fewer_sessions_and_keys, shorter_gaps, fewer_nodes, shorter_faults});
 }

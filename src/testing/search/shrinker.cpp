@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 #include "checker/support/sort_and_unique.hpp"
-#include "src/simulator/run/same_past.hpp"
+#include "src/simulator/swarm/same_past.hpp"
 #include "src/testing/search/scenario_edits.hpp"
 
 namespace clio::run {

@@ -19,6 +19,10 @@
 #include "src/simulator/run/record.hpp"
 #include "src/testing/search/cause.hpp"
 
+namespace clio {
+struct TestDescription;
+}  // namespace clio
+
 namespace clio::run {
 
 /// Simulator snapshots that a subject keeps to speed up later runs. A snapshot is discarded when this object is destroyed, or when the
@@ -87,13 +91,6 @@ inline constexpr const char* kSurveyFile = "survey.json";
 /// Stands for the path of clio in a generated shell command.
 inline constexpr std::string_view kClio = "\"$clio\"";
 
-/// A shell command that executes a run.
-struct Replay {
-  std::string command;  ///< passwords are replaced by ***
-  bool hides_password = false;
-  RunFiles files = {};  ///< the files that the command writes
-};
-
 /// A system under test: the included store, servers, Maelstrom nodes, or a command. Several threads may use a subject at once. Member
 /// functions throw std::runtime_error if files cannot be written.
 class Subject {
@@ -152,9 +149,8 @@ class Subject {
   }
   /// Rebuilds a record from the saved files of a run. The record contains at least the history, or the reason why there is none.
   [[nodiscard]] virtual RunRecord stored(const std::filesystem::path& history, const Reading& reading) const;
-  /// Returns the shell command that executes the scenario. The command writes its files to `folder`, unless `folder` is empty. If the
-  /// scenario has a plan, `file` must be the path of its scenario file. Both paths must be quoted for the shell.
-  [[nodiscard]] virtual Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const = 0;
+  /// Returns a test that generates this scenario from its seed, without calibration. Passwords are not hidden.
+  [[nodiscard]] virtual TestDescription test_of(const Scenario& scenario) const = 0;
 
   [[nodiscard]] virtual Description describe(std::optional<std::uint64_t> seed) const = 0;
   /// Returns the reason why the subject cannot be run at all, if this is known in advance.

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <optional>
 
-#include "src/simulator/run/fault_table.hpp"
-#include "src/simulator/run/world.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
+#include "src/simulator/swarm/fault_profile.hpp"
 
 namespace clio::run {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 #include <utility>
 
-#include "adapters/input/temporary.hpp"
-#include "src/simulator/run/time_scale.hpp"
+#include "base/files/temporary.hpp"
+#include "src/simulator/scenario/time_scale.hpp"
 #include "src/testing/search/subject.hpp"
 
 namespace clio::run {
@@ -34,7 +34,7 @@ class Survey {
   /// The subject and the site must outlive this object. `sessions_max` is the largest number of sessions in any run of the swarm.
   Survey(const Subject& subject, const Site& site, const Swarm& swarm, std::size_t sessions_max);
 
-  /// Measures the failover time; see src/simulator/run/time_scale.hpp.
+  /// Measures the failover time; see src/simulator/scenario/time_scale.hpp.
   [[nodiscard]] Failover failover(Scenario calm, bool real_time);
   /// Determines the kind of system, such as a cluster with a leader, from `failover` and the runs so far. Returns kWithLeader,
   /// kWithoutLeader, kPeersTalk or kNodesApart (src/simulator/run/coverage.hpp).

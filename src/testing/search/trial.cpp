@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 #include "checker/support/sort_and_unique.hpp"
 
 namespace clio::run {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <numeric>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/testing/search/coverage_words.hpp"
 
 namespace clio::run {
@@ -36,6 +36,12 @@ std::string unmatched_text(const Coverage& coverage) {
              ", which may mean that the store has lost the value. If it means that the key has no value, pass it to clio try as --missing, "
              "together with the present rules of that kind. If it guarantees nothing, pass it as --unknown. You can also add it to the "
              "gate's rules";
+    }
+    if (field == kNotAnError) {
+      return "the response " + shell_quoted(response) +
+             " matches no rule, and does not look like an error. If it guarantees nothing, pass --unknown " + shell_quoted(response) +
+             " to clio try, or add it to \"unknown\" in the gate. If it reports a result, pass it as --acknowledged, --value or --missing, "
+             "together with the present rules of that kind. In a pattern, {number} stands for a number that changes";
     }
     if (field == kOtherValue) {
       return "a read returned an empty value, or one that no client wrote: " + shell_quoted(response) +

@@ -74,20 +74,20 @@ std::vector<Finding> findings_of_store(const store::RunResult& made) {
 
 IncludedStore::IncludedStore(const TestDescription& test)
     : Subject({.repeats = test.simulated(), .in_memory = test.simulated(), .shortest_fault = 2 * kMillisecond}, test.reading),
-      worlds_(going_on_when_broken(test)) {}
+      profiles_(going_on_when_broken(test)) {}
 
 void IncludedStore::prepare(const Site& site) const {
-  if (traits().in_memory) return worlds_.survey(*this, site, false);
-  worlds_.survey(IncludedStore(worlds_.test().of_store()), {}, false);  // those runs are not of this subject, so they are not judged
+  if (traits().in_memory) return profiles_.survey(*this, site, false);
+  profiles_.survey(IncludedStore(profiles_.test().of_store()), {}, false);  // those runs are not of this subject, so they are not judged
 }
 
 RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
   if (traits().in_memory) return simulated(scenario, site);
   const RecordOutputs outputs{.history = site.folder / traits().files.history, .trace = site.folder / traits().files.trace};
-  const Result<Ending, RunRecord> end = run_order({.test = worlds_.of(scenario), .outputs = outputs}, site, Runs::other);
+  const Result<Ending, RunRecord> end = run_job({.test = profiles_.of(scenario), .outputs = outputs}, site, Runs::other);
   if (!end || !(end->has_status(0) || end->has_status(1))) return end ? failed_command(*end) : end.error();
   RunRecord record = stored(site.folder / traits().files.history, reading());
-  worlds_.account_for(scenario, record.coverage);
+  profiles_.account_for(scenario, record.coverage);
   if (end->has_status(1))
     record.findings.push_back(
         {.grade = Grade::not_available, .what = "some requests got no response after the faults had healed", .step = "no-response"});
@@ -95,7 +95,7 @@ RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
 }
 
 RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) const {
-  store::RunConfig config = worlds_.of(scenario).of_store();
+  store::RunConfig config = profiles_.of(scenario).of_store();
   config.trace = site.keep == Site::Keep::everything;
   const store::RunResult made = store::simulate(config);
   Header header = header_of(config);
@@ -120,7 +120,7 @@ RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) c
   }
   add_calls(config, made, record);
   if (site.wanted == nullptr || config.trace) record.coverage = clio::coverage_of(made, config, *record.history);  // no use in shrinking
-  worlds_.account_for(scenario, record.coverage);
+  profiles_.account_for(scenario, record.coverage);
   add_bound(record, reading().staleness);
   record.schedule = made.schedule;
   record.message_faults = made.message_faults;
@@ -136,21 +136,16 @@ RunRecord IncludedStore::stored(const std::filesystem::path& history, const Read
   return record;
 }
 
-Replay IncludedStore::replay(const Scenario& scenario, const std::string& file, const std::string& folder) const {
-  const std::string options = file.empty() ? options_of(worlds_.of(scenario).of_store()) : "--scenario " + file;
-  const std::string outputs =
-      folder.empty() ? "" : " -o " + folder + "/" + traits().files.history + " --trace " + folder + "/" + traits().files.trace;
-  return {.command = std::string(kClio) + " record " + options + (traits().in_memory ? "" : " --runtime tcp") + outputs};
-}
+TestDescription IncludedStore::test_of(const Scenario& scenario) const { return profiles_.of(scenario); }
 
 Subject::Description IncludedStore::describe(std::optional<std::uint64_t> seed) const {
-  return {.options = seed ? options_of(worlds_.of_seed(*seed).of_store()) : options_of(worlds_.test().of_store(), Seed::left_out),
-          .scale = worlds_.scale()};
+  return {.options = seed ? options_of(profiles_.of_seed(*seed).of_store()) : options_of(profiles_.test().of_store(), Seed::left_out),
+          .scale = profiles_.scale()};
 }
 
 std::optional<Cause> IncludedStore::cause(const Scenario& scenario, const History& history, const Model& model,
                                           const Counterexample& counterexample, const std::function<bool(const History&)>& violates) const {
-  store::RunConfig config = worlds_.of(scenario).of_store();
+  store::RunConfig config = profiles_.of(scenario).of_store();
   config.trace = true;
   const store::RunResult run = store::simulate(config);
   config.schedule = run.schedule;  // otherwise an aimed crash would follow each change to another time

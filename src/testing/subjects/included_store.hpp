@@ -5,7 +5,7 @@
 #include "src/simulator/runtime/runtime.hpp"
 #include "src/store/run/run.hpp"
 #include "src/testing/search/subject.hpp"
-#include "src/testing/subjects/worlds.hpp"
+#include "src/testing/subjects/fault_profiles.hpp"
 
 namespace clio::run {
 
@@ -19,16 +19,16 @@ class IncludedStore final : public Subject {
   explicit IncludedStore(const TestDescription& test);
   explicit IncludedStore(const store::RunConfig& config) : IncludedStore(description_of(config)) {}
 
-  [[nodiscard]] const Worlds& worlds() const { return worlds_; }
+  [[nodiscard]] const FaultProfiles& profiles() const { return profiles_; }
 
   void prepare(const Site& site) const override;
-  [[nodiscard]] const SurveyFailure* survey_failure() const override { return worlds_.survey_failure(); }
-  [[nodiscard]] Scenario draw(std::uint64_t seed) const override { return worlds_.draw(seed); }
+  [[nodiscard]] const SurveyFailure* survey_failure() const override { return profiles_.survey_failure(); }
+  [[nodiscard]] Scenario draw(std::uint64_t seed) const override { return profiles_.draw(seed); }
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
   [[nodiscard]] RunRecord stored(const std::filesystem::path& history, const Reading& reading) const override;
-  [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
+  [[nodiscard]] TestDescription test_of(const Scenario& scenario) const override;
   [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
-  [[nodiscard]] std::vector<std::vector<std::size_t>> cluster_sizes() const override { return worlds_.cluster_sizes(); }
+  [[nodiscard]] std::vector<std::vector<std::size_t>> cluster_sizes() const override { return profiles_.cluster_sizes(); }
   [[nodiscard]] std::optional<Cause> cause(const Scenario& scenario, const History& history, const Model& model,
                                            const Counterexample& counterexample,
                                            const std::function<bool(const History&)>& violates) const override;
@@ -36,7 +36,7 @@ class IncludedStore final : public Subject {
  private:
   [[nodiscard]] RunRecord simulated(const Scenario& scenario, const Site& site) const;
 
-  Worlds worlds_;
+  FaultProfiles profiles_;
 };
 
 }  // namespace clio::run

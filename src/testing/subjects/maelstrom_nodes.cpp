@@ -7,9 +7,9 @@
 #include <fstream>
 #include <sstream>
 
-#include "adapters/input/temporary.hpp"
-#include "adapters/text/shell_word.hpp"
-#include "src/simulator/run/time_scale.hpp"
+#include "base/files/temporary.hpp"
+#include "base/text/shell_word.hpp"
+#include "src/simulator/scenario/time_scale.hpp"
 #include "src/support/text/secrets.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/testing/maelstrom/command_line/request.hpp"
@@ -46,6 +46,11 @@ int status_for(const RunRecord& record) {
 
 }  // namespace
 
+std::string command_for_seed(const TestDescription& test, std::uint64_t seed, const std::string& more) {
+  return std::string(kClio) + " maelstrom test --seed " + std::to_string(seed) + " --runtime " + (test.simulated() ? "sim" : "real") +
+         more + " " + std::get<MaelstromProgram>(test.what).options;
+}
+
 MaelstromNodes::MaelstromNodes(std::string options, RuntimeKind runtime, Reading reading)
     : Subject(traits_of_nodes(runtime), std::move(reading)), options_(std::move(options)) {}
 
@@ -76,15 +81,12 @@ void MaelstromNodes::prepare(const Site& site) const {
   const TemporaryFolder folder;
   Site survey = site;
   survey.folder = folder.path();
-  const auto end = run_shell(command(1, " --write-scale " + shell_quoted(folder / "scale"), options_), survey, runs_of(*this));
+  const auto end = run_shell(command(1, " --write-scale " + shell_quoted(folder / "scale")), survey, runs_of(*this));
   if (!end || !(std::ifstream(folder / "scale") >> test_.swarm->scale)) test_.swarm->scale = kUsualScale;
-  scale_option_ = " --scale " + std::to_string(test_.swarm->scale);
+  scale_option_ = "--scale " + std::to_string(test_.swarm->scale) + " ";
 }
 
-std::string MaelstromNodes::command(std::uint64_t seed, const std::string& more, const std::string& options) const {
-  return std::string(kClio) + " maelstrom test --seed " + std::to_string(seed) + " --runtime " + (traits().repeats ? "sim" : "real") +
-         scale_option_ + more + " " + options;
-}
+std::string MaelstromNodes::command(std::uint64_t seed, const std::string& more) const { return command_for_seed(test_of({}), seed, more); }
 
 RunRecord MaelstromNodes::run(const Scenario& scenario, const Site& site) const {
   if (scenario.plan && (!here_ || site.keep != Site::Keep::nothing))
@@ -111,7 +113,7 @@ RunRecord MaelstromNodes::run_apart(const Scenario& scenario, const Site& site) 
   if (stores) more += " --into " + shell_quoted(site.folder.string());
   if (scenario.plan) more += " --scenario " + shell_quoted((site.folder / traits().files.scenario).string());
   if (site.wanted != nullptr) more += " --locate " + shell_quoted(site.wanted->code);
-  const Result<Ending, RunRecord> end = run_shell(command(scenario.seed, more, options_), site, runs_of(*this));
+  const Result<Ending, RunRecord> end = run_shell(command(scenario.seed, more), site, runs_of(*this));
 
   if (site.shown == nullptr) {  // evidence must not depend on where a run was made
     fs::remove_all(site.folder / "node-data");
@@ -134,7 +136,7 @@ RunRecord MaelstromNodes::run_apart(const Scenario& scenario, const Site& site) 
   for (std::size_t i = 0; i < std::min(told->findings.size(), record.findings.size()); ++i)
     told->findings[i].what = record.findings[i].what, told->findings[i].output = record.findings[i].output;
   for (Finding& finding : told->findings) {
-    for (std::string* text : {&finding.line, &finding.fatal_line, &finding.released_line}) *text = Secrets(options_).hidden_in(*text);
+    for (std::string* text : {&finding.line, &finding.fatal_line, &finding.crash_report_line}) *text = Secrets(options_).hidden_in(*text);
   }
   record.take_course_from(*std::move(told));
   return end ? record : with_reason_of(end.error(), std::move(record));
@@ -148,12 +150,8 @@ Result<Scenario, std::string> MaelstromNodes::scenario_in(std::string_view text,
   return maelstrom::read_scenario(text, with_seed(test(), seed));
 }
 
-Replay MaelstromNodes::replay(const Scenario& scenario, const std::string& file, const std::string& folder) const {
-  const Secrets secrets(options_);
-  const std::string more = (file.empty() ? "" : " --scenario " + file) + (folder.empty() ? "" : " --shrink-limit 0 --store " + folder);
-  return {.command = command(scenario.seed, more, secrets.command()),
-          .hides_password = !secrets.empty(),
-          .files = {"latest/history.edn", "latest/trace.jsonl", "latest/node-logs"}};
+TestDescription MaelstromNodes::test_of(const Scenario& /*scenario*/) const {
+  return {.what = MaelstromProgram{scale_option_ + options_}, .runtime = traits().repeats ? RuntimeKind::sim : RuntimeKind::tcp};
 }
 
 Subject::Description MaelstromNodes::describe(std::optional<std::uint64_t> /*seed*/) const {
@@ -166,7 +164,7 @@ std::optional<std::string> MaelstromNodes::refusal(const Site& site) const {
   dry.folder = folder.path();
   // A syntax error would otherwise come before the output is redirected.
   const Result<Ending, RunRecord> end =
-      run_shell("clio=" + shell_quoted(site.program) + "; eval " + shell_quoted(command(1, " --dry-run", options_)), dry);
+      run_shell("clio=" + shell_quoted(site.program) + "; eval " + shell_quoted(command(1, " --dry-run")), dry);
   if (end && end->has_status(0)) return std::nullopt;
   Secrets(options_).hide_in_files(folder / kOutputFile);
   std::string said = output_end(folder / kOutputFile);

@@ -5,9 +5,13 @@
 #include <string>
 
 #include "src/testing/maelstrom/test.hpp"
+#include "src/testing/record/description.hpp"
 #include "src/testing/search/subject.hpp"
 
 namespace clio::run {
+
+/// Returns the shell command that runs a Maelstrom test under one seed. `more` contains further options, each after a space.
+[[nodiscard]] std::string command_for_seed(const TestDescription& test, std::uint64_t seed, const std::string& more);
 
 /// Programs that speak Maelstrom's protocol. A run's directory contains the files that `clio maelstrom test` stores.
 class MaelstromNodes final : public Subject {
@@ -24,7 +28,7 @@ class MaelstromNodes final : public Subject {
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
   [[nodiscard]] RunRecord stored(const std::filesystem::path& history, const Reading& reading) const override;
   [[nodiscard]] Result<Scenario, std::string> scenario_in(std::string_view text, std::uint64_t seed) const override;
-  [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
+  [[nodiscard]] TestDescription test_of(const Scenario& scenario) const override;
   [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
   [[nodiscard]] std::optional<std::string> refusal(const Site& site) const override;
 
@@ -37,7 +41,7 @@ class MaelstromNodes final : public Subject {
  private:
   /// Returns the test that the options describe after shell expansion. Invalid options yield the default test, and make every run fail.
   [[nodiscard]] const maelstrom::Test& test() const;
-  [[nodiscard]] std::string command(std::uint64_t seed, const std::string& more, const std::string& options) const;
+  [[nodiscard]] std::string command(std::uint64_t seed, const std::string& more) const;
   [[nodiscard]] RunRecord run_here(const Scenario& scenario, const Site& site) const;
   [[nodiscard]] RunRecord run_apart(const Scenario& scenario, const Site& site) const;
 

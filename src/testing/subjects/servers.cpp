@@ -4,8 +4,8 @@
 // Tested by tests/testing/gate/servers_test.cpp and objects_test.cpp.
 #include "src/testing/subjects/servers.hpp"
 
-#include "adapters/input/temporary.hpp"
-#include "adapters/text/shell_word.hpp"
+#include "base/files/temporary.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/servers/run_secrets.hpp"
 #include "src/simulator/servers/system_run.hpp"
 #include "src/testing/record/replay_options.hpp"
@@ -15,33 +15,23 @@
 #include "src/testing/subjects/snapshot_pool.hpp"
 
 namespace clio::run {
-namespace {
 
 namespace fs = std::filesystem;
 
-/// The options of `clio record`, without its outputs. `file` is a word of a shell. It has its own seed, because a shrunk run may have
-/// another.
-std::string replay_arguments(const TestDescription& test, const std::string& file) {
-  return file.empty() ? options_of(test, default_scenario(test))
-                      : options_of(test, test.scenario, "", Seed::left_out) + " --scenario " + file;
-}
-
-}  // namespace
-
-ServersSubject::ServersSubject(const TestDescription& test) : Subject({.repeats = test.simulated()}, test.reading), worlds_(test) {}
+ServersSubject::ServersSubject(const TestDescription& test) : Subject({.repeats = test.simulated()}, test.reading), profiles_(test) {}
 
 /// The user's checks are made for the user's workload, which calibration runs do not have.
 void ServersSubject::prepare(const Site& site) const {
   Site of_survey = site;
   of_survey.skips_checks = true;
-  worlds_.survey(*this, of_survey, !traits().repeats);
+  profiles_.survey(*this, of_survey, !traits().repeats);
 }
 
 /// A known failure may come before the one that is wanted.
 bool ServersSubject::may_stop_at_exit(const Site& site) const {
   const bool wants_exit =
       site.wanted != nullptr && (site.wanted->grade == Grade::server_exited || site.wanted->grade == Grade::assertion_failed);
-  return site.keep == Site::Keep::nothing && wants_exit && !site.wanted->follows_another && worlds_.test().expect.known.empty();
+  return site.keep == Site::Keep::nothing && wants_exit && !site.wanted->follows_another && profiles_.test().expect.known.empty();
 }
 
 /// The scenario of a smallest run expects the model that it violates, so it fails until the bug is fixed.
@@ -52,9 +42,9 @@ ScenarioStory ServersSubject::story_of(const Site& site) const {
 
 /// The survey has tried other choices and clients than this run's. Servers need only survive what they survive without faults.
 void ServersSubject::confirm_rejoining(const Scenario& scenario, const Site& site, RunRecord& record) const {
-  if (record.coverage.rejoined.asked == 0 && record.why_unfinished() == nullptr && worlds_.test().judges_servers() &&
+  if (record.coverage.rejoined.asked == 0 && record.why_unfinished() == nullptr && profiles_.test().judges_servers() &&
       (scenario.nodes > 1 || scenario.rejoin))
-    record.coverage.unchecked["whether every node rejoins the cluster, because " + worlds_.why_no_rejoining(scenario, record)] = 1;
+    record.coverage.unchecked["whether every node rejoins the cluster, because " + profiles_.why_no_rejoining(scenario, record)] = 1;
   const auto lack = std::ranges::find(record.findings, kNotBack, &Finding::code);
   if (lack == record.findings.end()) return;
   if (is_of_survey(scenario)) record.findings.erase(lack);  // it is run again for another finding
@@ -77,19 +67,19 @@ void ServersSubject::confirm_rejoining(const Scenario& scenario, const Site& sit
                             "and the store then stops accepting updates even without faults"});
 }
 
-Order ServersSubject::order_of(const Scenario& scenario, const Site& site, const fs::path& folder, const fs::path& data) const {
+Job ServersSubject::job_of(const Scenario& scenario, const Site& site, const fs::path& folder, const fs::path& data) const {
   const RunFiles& files = traits().files;
-  Order order{.test = worlds_.of(scenario),
-              .scenario_file = scenario.plan ? site.folder / file_of(scenario) : "",
-              .outputs = {.history = folder / files.history, .record = data / "record.json"}};
-  if (!servers().are_started()) return order;
-  order.outputs.folder = data;
-  if (site.captures && site.keep == Site::Keep::everything && traits().repeats) order.outputs.pcap = folder / files.capture;
-  order.skips_checks = site.skips_checks;
-  order.stops_at_exit = may_stop_at_exit(site);
+  Job job{.test = profiles_.of(scenario),
+          .scenario_file = scenario.plan ? site.folder / file_of(scenario) : "",
+          .outputs = {.history = folder / files.history, .record = data / "record.json"}};
+  if (!servers().are_started()) return job;
+  job.outputs.folder = data;
+  if (site.captures && site.keep == Site::Keep::everything && traits().repeats) job.outputs.pcap = folder / files.capture;
+  job.skips_checks = site.skips_checks;
+  job.stops_at_exit = may_stop_at_exit(site);
   if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))
-    order.outputs.trace = folder / files.trace;
-  return order;
+    job.outputs.trace = folder / files.trace;
+  return job;
 }
 
 std::unique_ptr<KeptSnapshots> ServersSubject::snapshots(std::size_t starts) const {
@@ -102,11 +92,11 @@ RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const 
   if (site.snapshots != nullptr && site.keep != Site::Keep::everything) record = run_from_snapshot(scenario, site);
   if (!record) {
     const TemporaryFolder data;
-    record = record_after(run_order(order_of(scenario, site, site.folder, data.path()), site, runs_of(*this)), data.path(), site);
+    record = record_after(run_job(job_of(scenario, site, site.folder, data.path()), site, runs_of(*this)), data.path(), site);
   }
   if (is_of_survey(scenario))  // it is run again for another finding
     std::erase_if(record->findings, [](const Finding& finding) { return finding.code.starts_with(kFailedCheck); });
-  worlds_.account_for(scenario, record->coverage);
+  profiles_.account_for(scenario, record->coverage);
   confirm_rejoining(scenario, site, *record);
   return *std::move(record);
 }
@@ -120,10 +110,10 @@ std::optional<RunRecord> ServersSubject::run_from_snapshot(const Scenario& scena
     const bool is_new = cluster->is_new();
     const fs::path data = cluster->data(), outputs = cluster->outputs();
     fs::remove(data / "record.json");  // of the run before
-    Order order = order_of(scenario, site, outputs, data);
-    order.goes_on = true;
-    if (site.shared_until > 2 * kMargin) order.moments = {site.shared_until / 2, site.shared_until - kMargin};
-    const std::optional<Result<Ending, RunRecord>> end = cluster->run(order, site);
+    Job job = job_of(scenario, site, outputs, data);
+    job.goes_on = true;
+    if (site.shared_until > 2 * kMargin) job.moments = {site.shared_until / 2, site.shared_until - kMargin};
+    const std::optional<Result<Ending, RunRecord>> end = cluster->run(job, site);
     if (!end && is_new) return std::nullopt;
     if (!end) continue;
     for (const std::string& name : {files.history, std::string(kOutputFile)}) {
@@ -179,37 +169,30 @@ void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& 
 
 Result<Scenario, std::string> ServersSubject::scenario_in(std::string_view text, std::uint64_t /*seed*/) const {
   Result<ServersScenario, std::string> file =
-      read_scenario_of_servers(text, worlds_.test().runtime, worlds_.test().own_faults, worlds_.test().scenario.roles);
+      read_scenario_of_servers(text, profiles_.test().runtime, profiles_.test().own_faults, profiles_.test().scenario.roles);
   if (!file) return Unexpected(file.error());
   return file->config;
 }
 
-Replay ServersSubject::replay(const Scenario& scenario, const std::string& file, const std::string& folder) const {
-  const TestDescription test = worlds_.of(scenario);
-  const std::string shown = replay_arguments(without_passwords(test), file);
-  Replay replay{std::string(kClio) + " record " + shown, shown != replay_arguments(test, file)};
-  if (!folder.empty()) replay.command += " -o " + folder + "/" + replay.files.history;
-  if (!folder.empty() && traits().repeats) replay.command += " --trace " + folder + "/" + replay.files.trace + " --folder " + folder;
-  return replay;
-}
+TestDescription ServersSubject::test_of(const Scenario& scenario) const { return profiles_.of(scenario); }
 
 Subject::Description ServersSubject::describe(std::optional<std::uint64_t> seed) const {
-  const ServersToRun shown = without_passwords(worlds_.test()).servers();
+  const ServersToRun shown = without_passwords(profiles_.test()).servers();
   std::string command = shown.system + shown.server + shown.file_name();
   if (!shown.at.empty()) command = "--system " + shell_quoted(shown.system) + " --at " + shell_quoted(shown.at) + shown.login_options();
   std::string fixed_choices;
   for (const std::string& choice : shown.choose) fixed_choices.append(" --choose ").append(shell_quoted(choice));
   return {.command = command.empty() ? shown.client : command,
           .client = command.empty() ? "" : shown.client,
-          .options = seed ? replay_arguments(without_passwords(worlds_.of_seed(*seed)), "") : fixed_choices,
-          .scale = worlds_.scale(),
-          .remarks = worlds_.remarks(),
-          .calibration = worlds_.measured()};
+          .options = seed ? options_of(without_passwords(profiles_.of_seed(*seed)), default_scenario(profiles_.test())) : fixed_choices,
+          .scale = profiles_.scale(),
+          .remarks = profiles_.remarks(),
+          .calibration = profiles_.measured()};
 }
 
 std::optional<std::string> ServersSubject::refusal(const Site& /*site*/) const {
   if (snapshot_policy() == SnapshotPolicy::misspelt) return "CLIO_SNAPSHOTS has an unknown value; expected never or always";
-  return mistake_in(servers(), worlds_.test().scenario);
+  return mistake_in(servers(), profiles_.test().scenario);
 }
 
 }  // namespace clio::run

@@ -10,8 +10,8 @@
 #include <csignal>
 #include <ostream>
 
-#include "adapters/input/temporary.hpp"
-#include "adapters/text/shell_word.hpp"
+#include "base/files/temporary.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/runtime/stop_on_signal.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/search/file_text.hpp"
@@ -100,14 +100,14 @@ Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site
   return process->end();
 }
 
-std::string command_for(const Order& order, const std::filesystem::path& folder) {
-  order.write(folder / "order");
-  return std::string(kClio) + " record --order " + shell_quoted((folder / "order").string());
+std::string command_for(const Job& job, const std::filesystem::path& folder) {
+  job.write(folder / "job");
+  return std::string(kClio) + " record --job " + shell_quoted((folder / "job").string());
 }
 
-Result<Ending, RunRecord> run_order(const Order& order, const Site& site, Runs runs) {
+Result<Ending, RunRecord> run_job(const Job& job, const Site& site, Runs runs) {
   const TemporaryFolder folder;
-  return run_shell(command_for(order, folder.path()), site, runs);
+  return run_shell(command_for(job, folder.path()), site, runs);
 }
 
 RunRecord failed_command(const Ending& ending) {

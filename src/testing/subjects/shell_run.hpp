@@ -9,7 +9,7 @@
 
 #include "checker/support/result.hpp"
 #include "src/simulator/runtime/client_process.hpp"
-#include "src/testing/record/order.hpp"
+#include "src/testing/record/job.hpp"
 #include "src/testing/search/subject.hpp"
 
 // Support for runs that execute as separate processes.
@@ -43,11 +43,11 @@ class CpuLimit {
 /// the reason.
 [[nodiscard]] Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site, Runs runs = Runs::other);
 
-/// Like run_shell(), but runs `clio record --order`, which executes the run that `order` describes.
-[[nodiscard]] Result<Ending, RunRecord> run_order(const Order& order, const Site& site, Runs runs);
-/// Writes `order` to a file in `folder`, and returns the `clio record` command that executes it. Other users must not have access to
+/// Like run_shell(), but runs `clio record --job`, which executes the run that `job` describes.
+[[nodiscard]] Result<Ending, RunRecord> run_job(const Job& job, const Site& site, Runs runs);
+/// Writes `job` to a file in `folder`, and returns the `clio record` command that executes it. Other users must not have access to
 /// `folder`.
-[[nodiscard]] std::string command_for(const Order& order, const std::filesystem::path& folder);
+[[nodiscard]] std::string command_for(const Job& job, const std::filesystem::path& folder);
 
 /// Returns the command with a leading kClio placeholder replaced by the path of clio, `site.program`.
 [[nodiscard]] std::string with_program(std::string command, const Site& site);

@@ -10,8 +10,8 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "adapters/text/shell_word.hpp"
-#include "src/simulator/run/same_past.hpp"
+#include "base/text/shell_word.hpp"
+#include "src/simulator/swarm/same_past.hpp"
 #include "src/testing/subjects/shell_run.hpp"
 
 namespace clio::run {
@@ -29,11 +29,11 @@ bool StartedCluster::can_make(bool stops_at_exit, const Scenario& scenario) cons
   return stops_at_exit == stops_at_exit_ && same_start(start_, scenario);
 }
 
-std::optional<Result<Ending, RunRecord>> StartedCluster::run(const Order& order, const Site& site) {
-  const std::string command = command_for(order, inputs_.path());
+std::optional<Result<Ending, RunRecord>> StartedCluster::run(const Job& job, const Site& site) {
+  const std::string command = command_for(job, inputs_.path());
   if (!process_) {
     Result<ClientProcess, std::string> started =
-        ClientProcess::start(with_program(command, site) + " <" + shell_quoted(inputs_ / "wake") + " " + std::to_string(Order::kAnswers) +
+        ClientProcess::start(with_program(command, site) + " <" + shell_quoted(inputs_ / "wake") + " " + std::to_string(Job::kAnswers) +
                                  ">&1 >" + shell_quoted((outputs() / kOutputFile).string()) + " 2>&1",
                              site.environment);
     if (!started) return std::nullopt;
@@ -50,7 +50,7 @@ std::optional<Result<Ending, RunRecord>> StartedCluster::run(const Order& order,
   Ending ending = answer.empty() ? process_->end() : ending_of(status);
   // After the first run, an end without an answer is that of the snapshot, not that of a run.
   const bool is_of_run = std::exchange(is_new_, false) || !answer.empty();
-  if (is_of_run && !ending.has_status(Order::kOrderRefused) && !ending.has_status(Order::kOrderFailed)) return ending;
+  if (is_of_run && !ending.has_status(Job::kRefused) && !ending.has_status(Job::kFailed)) return ending;
   process_.reset();
   return std::nullopt;
 }

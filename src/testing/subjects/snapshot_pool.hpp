@@ -9,14 +9,14 @@
 #include <optional>
 #include <string>
 
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 #include "src/simulator/runtime/client_process.hpp"
-#include "src/testing/record/order.hpp"
+#include "src/testing/record/job.hpp"
 #include "src/testing/search/subject.hpp"
 
 namespace clio::run {
 
-/// A `clio record` process that has started servers, and executes runs from snapshots of those servers (src/testing/record/order.hpp).
+/// A `clio record` process that has started servers, and executes runs from snapshots of those servers (src/testing/record/job.hpp).
 class StartedCluster {
  public:
   static constexpr const char* kOutputs = ".clio-out";  ///< a subdirectory of data() that the servers do not see
@@ -34,9 +34,9 @@ class StartedCluster {
   /// process's standard output and error also go there, to kOutputFile.
   [[nodiscard]] std::filesystem::path outputs() const { return data() / kOutputs; }
 
-  /// Executes an order, and returns the same result as run_order(). Returns `nullopt` if this cluster cannot run it. Precondition:
-  /// `order.goes_on` is set, so that the process stays alive for further orders.
-  [[nodiscard]] std::optional<Result<Ending, RunRecord>> run(const Order& order, const Site& site);
+  /// Executes a job, and returns the same result as run_job(). Returns `nullopt` if this cluster cannot run it. Precondition:
+  /// `job.goes_on` is set, so that the process stays alive for further jobs.
+  [[nodiscard]] std::optional<Result<Ending, RunRecord>> run(const Job& job, const Site& site);
   [[nodiscard]] bool is_new() const { return is_new_; }
   /// True if the cluster can execute another run.
   [[nodiscard]] bool is_alive() { return process_ && !process_->ended(); }
@@ -45,7 +45,7 @@ class StartedCluster {
   const bool stops_at_exit_;
   const Scenario start_;
   const TemporaryFolder data_, inputs_;
-  int wake_ = -1;  ///< a FIFO that tells the process to read the next order; opened read-write so that a write never raises SIGPIPE
+  int wake_ = -1;  ///< a FIFO that tells the process to read the next job; opened read-write so that a write never raises SIGPIPE
   bool is_new_ = true;
   std::optional<ClientProcess> process_;
 };

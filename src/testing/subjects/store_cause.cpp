@@ -21,8 +21,8 @@
 #include <map>
 #include <optional>
 
-#include "checker/explain/describe.hpp"
-#include "checker/explain/phrases.hpp"
+#include "checker/wording/describe.hpp"
+#include "checker/wording/phrases.hpp"
 #include "checker/history/history.hpp"
 #include "src/support/text/words.hpp"
 

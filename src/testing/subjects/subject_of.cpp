@@ -2,7 +2,7 @@
 #include "src/testing/subjects/subject_of.hpp"
 
 #include "src/testing/search/coverage_text.hpp"
-#include "src/testing/search/shortfalls.hpp"
+#include "src/testing/search/coverage_warnings.hpp"
 #include "src/testing/subjects/command.hpp"
 #include "src/testing/subjects/included_store.hpp"
 #include "src/testing/subjects/maelstrom_nodes.hpp"
@@ -19,13 +19,13 @@ std::shared_ptr<const Subject> subject_of(const TestDescription& test) {
   return std::make_shared<ServersSubject>(test);
 }
 
-TestDescription world_of(const TestDescription& test, const Site& site, std::vector<Warning>* remarks) {
+TestDescription profile_of(const TestDescription& test, const Site& site, std::vector<Warning>* remarks) {
   const auto drawn = [&](const auto& subject) {
     subject.prepare(site);
-    if (remarks != nullptr) *remarks = subject.worlds().remarks();
-    if (remarks != nullptr && subject.worlds().calibrated().calibration.contains(kUninterrupted))
-      remarks->push_back({kUninterrupted, "calibration: " + calibration_text(subject.worlds().calibrated())});
-    return subject.worlds().of_seed(test.scenario.seed);
+    if (remarks != nullptr) *remarks = subject.profiles().remarks();
+    if (remarks != nullptr && subject.profiles().calibrated().calibration.contains(kUninterrupted))
+      remarks->push_back({kUninterrupted, "calibration: " + calibration_text(subject.profiles().calibrated())});
+    return subject.profiles().of_seed(test.scenario.seed);
   };
   return test.is(kProtocol) ? drawn(IncludedStore(test)) : drawn(ServersSubject(test));
 }

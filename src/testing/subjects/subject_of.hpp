@@ -12,6 +12,6 @@ namespace clio::run {
 
 /// Calibrates the subject, and returns a copy of the test with the fault profile and settings generated from the test's seed. `remarks`
 /// receives calibration's notes for the user. Precondition: the test uses the included store or servers with clients.
-[[nodiscard]] TestDescription world_of(const TestDescription& test, const Site& site, std::vector<Warning>* remarks = nullptr);
+[[nodiscard]] TestDescription profile_of(const TestDescription& test, const Site& site, std::vector<Warning>* remarks = nullptr);
 
 }  // namespace clio::run

@@ -5,7 +5,7 @@
 #include <tuple>
 
 #include "adapters/formats/native/call_line.hpp"
-#include "adapters/json/fast_json.hpp"
+#include "base/json/fast_json.hpp"
 #include "tests/adapters/objects/text_object.hpp"
 
 namespace clio {

@@ -3,11 +3,12 @@
 
 #include <filesystem>
 
-#include "adapters/folder_contents.hpp"
 #include "adapters/format.hpp"
+#include "adapters/load/folder_contents.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "checker/check.hpp"
 #include "checker/history/digest.hpp"
+#include "tests/support/note_texts.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -109,7 +110,7 @@ TEST(EtcdReports, NameTheFilesThatAreLeftOut) {
   folder.write("client-3/operations.json.old", "{}");
   folder.write("server-a/member/wal/0.wal", "");
   folder.write("traffic.json", "{}");
-  EXPECT_EQ(load(folder.path().string() + "/").value().history.header().notes,
+  EXPECT_EQ(note_texts(load(folder.path().string() + "/").value().history.header()),
             (std::vector<std::string>{"watches are not checked; skipped: \"client-2/watch.json\"",
                                       "skipped client files with unrecognised names: \"client-3/operations.json.old\"",
                                       "the servers' data is ignored; Clio checks only what the clients saw"}));
@@ -127,7 +128,7 @@ TEST(EtcdReports, WithWhatClioDoesNotKnowAreRefused) {
   EXPECT_EQ(error("\"Revision\":2", "\"Revision\":\"2\""), "found the string \"2\" in Revision; expected an integer");
   EXPECT_TRUE(error("\"Error\":\"\"", "\"ClientError\":\"no\"").starts_with("found the ClientError \"no\""));
   const History empty_member = read_report(edited_report(put(1, 0, 2, "x"), "\"LeaseID\":0", "\"IgnoreValue\":false")).value();
-  EXPECT_TRUE(empty_member.header().notes.front().ends_with("\"IgnoreValue\""));
+  EXPECT_TRUE(empty_member.header().notes.front().text.ends_with("\"IgnoreValue\""));
 }
 
 TEST(EtcdReports, MayKnowOnlyThatARequestWasPersisted) {
@@ -157,7 +158,7 @@ TEST(EtcdReports, GiveACopyOfThePlainScriptWhatItUnderstands) {
   EXPECT_EQ(check(read_report(report).value(), kLinearizable).answer, Answer::violated);
   const History plain = read_report(report, {.object = lua_object("etcd.lua", shipped_object("etcd")->source()).value()}).value();
   EXPECT_EQ(check(plain, kLinearizable).answer, Answer::satisfied);
-  EXPECT_NE(plain.header().notes.back().find("versions"), std::string::npos);
+  EXPECT_NE(plain.header().notes.back().text.find("versions"), std::string::npos);
   EXPECT_EQ(digest(plain), "e11ff306c77044a3") << "certificates of earlier versions name this digest";
 }
 

@@ -74,7 +74,7 @@ TEST(EventAnswers, NilIsAnAnswer) {
 TEST(EventAnswers, NilIsNoneWhereTheFileHasNoneAndTheScriptAnswersSomething) {
   EXPECT_EQ(from_both("semaphore", {{"acquire", "", ""}}), R"({"op":"acquire"})");
   const HistoryOrErrors history = read_events("jepsen-edn", as_edn({{"acquire", "", ""}}), shipped_object("semaphore"));
-  EXPECT_TRUE(history->header().notes.back().starts_with("the operation 'acquire' always completes without a result"));
+  EXPECT_TRUE(history->header().notes.back().text.starts_with("the operation 'acquire' always completes without a result"));
 }
 
 std::shared_ptr<const UserObject> waiting_cell() {

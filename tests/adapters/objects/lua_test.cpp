@@ -3,7 +3,7 @@
 
 #include "adapters/format.hpp"
 #include "checker/check.hpp"
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "tests/adapters/objects/text_object.hpp"
 
 namespace clio {

@@ -6,7 +6,7 @@
 #include <random>
 #include <stdexcept>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/support/text/secrets.hpp"
 #include "src/support/text/server_urls.hpp"
 #include "tests/support/temporary_folder.hpp"

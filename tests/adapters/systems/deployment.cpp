@@ -12,7 +12,7 @@
 #include <set>
 #include <stdexcept>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "tests/support/paths.hpp"
 
 namespace clio::test {

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "tests/adapters/systems/guarded_store.hpp"
 
 namespace clio {

@@ -1,6 +1,6 @@
 #include "tests/adapters/systems/guarded_store.hpp"
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/servers/launch.hpp"
 #include "tests/support/paths.hpp"
 

@@ -5,7 +5,7 @@
 #include <memory>
 #include <regex>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/servers/launch.hpp"
 #include "tests/adapters/systems/deployment.hpp"
 #include "tests/support/paths.hpp"

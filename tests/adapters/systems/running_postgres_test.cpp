@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/servers/run_folder.hpp"
 #include "src/simulator/servers/servers.hpp"
 #include "tests/adapters/systems/recorded_system.hpp"

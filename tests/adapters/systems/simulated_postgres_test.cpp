@@ -4,7 +4,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/servers/server_faults.hpp"
 #include "tests/adapters/systems/recorded_system.hpp"
 #include "tests/support/paths.hpp"

@@ -1,32 +1,34 @@
 // Certificates of right verdicts that only break a rule which came after version 0.5.0.
-#include "src/analysis/certificate/migration.hpp"
-
 #include <gtest/gtest.h>
 
 #include <string>
 
 #include "adapters/format.hpp"
 #include "checker/history/digest.hpp"
+#include "src/analysis/certificate/certificate.hpp"
+#include "src/migrations/certificate.hpp"
 
 namespace clio::certificate {
 namespace {
 
 /// The answer of `clio verify` to a certificate of "satisfied".
 verify::Answer ruling_on(const std::string& rows, const std::string& model, const std::string& lines) {
-  const History history = std::move(load_bytes("h.csv", "process,op,value,call,return\n" + rows, {.allow_untested = true}).value().history);
+  const Loaded loaded = load_bytes("h.csv", "process,op,value,call,return\n" + rows, {.allow_untested = true}).value();
+  const History& history = loaded.history;
   const std::string text = "clio-certificate 1\nmodel " + model + "\nverdict satisfied\nhistory " + digest(history) + "\n" + lines;
   const verify::Answer refusal = verify::verify(history, text);
   EXPECT_EQ(refusal.outcome, verify::Ruling::refused) << text;
-  return migrated(history, text, refusal);
+  return migrations::migrated_certificate(text, refusal, loaded);
 }
 
 /// The answer of `clio verify` to a certificate of "violated" that 0.7.0 wrote with --version-order. `proof` begins with the digest.
 verify::Answer ruling_by_versions(const std::string& table, const std::string& model, const std::string& proof) {
-  const History history = std::move(load_bytes("h.csv", table, {.allow_untested = true}).value().history);
+  const Loaded loaded = load_bytes("h.csv", table, {.allow_untested = true}).value();
+  const History& history = loaded.history;
   const std::string text = "clio-certificate 1\nmodel " + model + "\nverdict violated\nversion-order\nhistory " + proof + "# rules 2\n";
   const verify::Answer refusal = verify::verify(history, text);
   EXPECT_EQ(refusal.outcome, verify::Ruling::refused) << text;
-  return migrated(history, text, refusal);
+  return migrations::migrated_certificate(text, refusal, loaded);
 }
 
 TEST(Migration, AcceptsAProofByAnIgnoredVersionOnlyIfThereIsAnother) {
@@ -61,11 +63,15 @@ TEST(Migration, RejectsAVerdictThatIsNowWrongAndSaysWhy) {
   EXPECT_NE(answer.message.find("linearizable is violated"), std::string::npos) << answer.message;
 }
 
-TEST(Migration, RejectsACertificateThatWasTamperedWithAlthoughItsVerdictIsRight) {
-  for (const std::string& lines :
-       {std::string("order 0 1\n"), std::string("order 0 1 0 1\n"), "order 0 1 0\n" + std::string(kCurrentRules)})
-    EXPECT_EQ(ruling_on(kTouchingWrites, "linearizable", lines).outcome, verify::Ruling::refused) << lines;
-  EXPECT_EQ(ruling_on("a,write,1,0,1\na,write,2,2,3\n", "linearizable", "order 0 1 0\n").outcome, verify::Ruling::refused);
+TEST(Migration, RejectsADamagedCertificateOfTheCurrentRulesAlthoughItsVerdictIsRight) {
+  for (const std::string lines : {"order 0 1\n", "order 0 1 0 1\n", "order 0 1 0\n"})
+    EXPECT_EQ(ruling_on(kTouchingWrites, "linearizable", lines + std::string(kCurrentRules)).outcome, verify::Ruling::refused) << lines;
+}
+
+TEST(Migration, RejectsACertificateOfAnotherHistory) {
+  const Loaded loaded = load_bytes("h.csv", "process,op,value,call,return\na,read,,0,1\n").value();
+  const std::string text = "clio-certificate 1\nmodel linearizable\nverdict satisfied\nhistory 0123456789abcdef\n";
+  EXPECT_EQ(migrations::migrated_certificate(text, verify::verify(loaded.history, text), loaded).outcome, verify::Ruling::refused);
 }
 
 }  // namespace

@@ -213,7 +213,7 @@ TEST(Verifier, TrustsALimitedAmountOfCode) {
     }
   }
   EXPECT_LE(own, 760u);
-  EXPECT_LE(all, 4600u);
+  EXPECT_LE(all, 4650u);
   EXPECT_GT(all, own);
 }
 

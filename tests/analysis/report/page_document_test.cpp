@@ -8,7 +8,7 @@
 #include <set>
 
 #include "adapters/formats/lecture/notation.hpp"
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "src/analysis/report/html/columns.hpp"
 #include "tests/analysis/report/made_judgement.hpp"
 #include "tests/support/histories.hpp"

@@ -55,7 +55,7 @@ TEST(WarningLines, KeepTheOptionsOfACommand) {
   const HistoryOrErrors table =
       read_text(*format_named("csv"), "process,op,value,call,return,colour\n0,write,1,0,1,red\n0,read,1,2,3,blue\n", {});
   ASSERT_TRUE(table);
-  const Warning note = notes_of(table->header()).at(0);
+  const Warning note = table->header().notes.at(0);
   EXPECT_EQ(note.code, "unknown-columns");
   EXPECT_EQ(warning_line(note), "  warning: the column 'colour' was ignored; if that is intended, add --columns ignore=colour\n");
 }

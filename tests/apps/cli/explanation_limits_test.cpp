@@ -15,8 +15,8 @@
 
 #include "adapters/formats/axe/axe.hpp"
 #include "adapters/formats/native/native.hpp"
-#include "adapters/json/strict_json.hpp"
-#include "checker/explain/describe.hpp"
+#include "base/json/strict_json.hpp"
+#include "checker/wording/describe.hpp"
 #include "src/testing/gate/run.hpp"
 #include "tests/apps/cli/run_clio.hpp"
 #include "tests/support/expected_rows.hpp"

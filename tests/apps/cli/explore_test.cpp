@@ -5,7 +5,7 @@
 #include <stdexcept>
 
 #include "checker/models/catalogue.hpp"
-#include "src/apps/cli/explored.hpp"
+#include "src/apps/cli/explore/explored.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/testing/record/by_hand.hpp"
 #include "src/testing/record/settings.hpp"

@@ -33,7 +33,7 @@ done
 # Where an example needs other files than its neighbours.
 BEFORE = {
     "clio draw history.jsonl --what counterexample": 'cp "$ROOT/docs/examples/stale_read.jsonl" history.jsonl',
-    "clio convert history.edn": 'cp "$ROOT/tests/apps/cli/inputs/elle_cli/write_skew.edn" history.edn',
+    "clio convert history.edn": 'rm history.jsonl; cp "$ROOT/tests/apps/cli/inputs/elle_cli/write_skew.edn" history.edn',
     "clio elle-cli --model list-append": 'cp "$ROOT/tests/apps/cli/inputs/elle_cli/write_skew.edn" history.edn',
     "clio elle-cli --model rw-register": """echo '[{"type": "invoke", "process": 0, "f": "txn", "value": [["w", 1, 1]]},
         {"type": "ok", "process": 0, "f": "txn", "value": [["w", 1, 1]]}, {"type": "invoke", "process": 1, "f": "txn", "value": [["r", 1, null]]},

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "adapters/format.hpp"
-#include "src/apps/cli/short_help.hpp"
+#include "src/apps/cli/help/short_help.hpp"
 #include "tests/apps/cli/run_clio.hpp"
 
 namespace clio {

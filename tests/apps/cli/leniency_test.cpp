@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "adapters/text/shell_word.hpp"
-#include "src/testing/gate/check_line.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/testing/gate/gate.hpp"
 #include "src/testing/gate/run.hpp"
+#include "src/testing/saved_runs/check_line.hpp"
 #include "tests/apps/cli/run_clio.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/temporary_folder.hpp"
@@ -60,7 +60,7 @@ TEST_F(Leniency, AGateIsRedIfClioTookTheTimes) {
   const gate::Config config = gate::read_config(text).value();
   const History history = test::history_of("P1: W(x)1 R(x)-\nP2:                 D(x)");
   EXPECT_EQ(check(history, kReadYourWrites, gate::check_options(config.cases.front(), config, false)).answer, Answer::violated);
-  EXPECT_TRUE(has(gate::check_arguments(config.cases.front(), {.models = {&kReadYourWrites}}), "--no-future-reads"));
+  EXPECT_TRUE(has(check_arguments(config.cases.front(), {.models = {&kReadYourWrites}}), "--no-future-reads"));
 }
 
 TEST_F(Leniency, AGateWarnsIfACommandTookTheTimes) {

@@ -7,7 +7,7 @@
 
 #include "adapters/process_memory.hpp"
 #include "src/analysis/judgement/out_of_memory.hpp"
-#include "src/apps/cli/certificate_limits.hpp"
+#include "src/apps/cli/check/certificate_limits.hpp"
 #include "tests/apps/cli/run_clio.hpp"
 #include "tests/support/temporary_folder.hpp"
 

@@ -1,5 +1,5 @@
 // Verdicts that are printed before all of them are known.
-#include "src/apps/cli/live_verdicts.hpp"
+#include "src/apps/cli/check/live_verdicts.hpp"
 
 #include <gtest/gtest.h>
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "tests/apps/cli/run_clio.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "src/apps/cli/parsed_command.hpp"
+#include "src/apps/cli/options/parsed_command.hpp"
 #include "tests/apps/cli/shell.hpp"
 #include "tests/support/temporary_folder.hpp"
 

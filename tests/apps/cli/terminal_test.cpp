@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "src/apps/cli/progress_line.hpp"
+#include "src/apps/cli/output/progress_line.hpp"
 #include "src/support/text/words.hpp"
 #include "tests/support/paths.hpp"
 

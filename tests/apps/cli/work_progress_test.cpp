@@ -1,4 +1,4 @@
-#include "src/apps/cli/work_progress.hpp"
+#include "src/apps/cli/output/work_progress.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // Contradictions: which cycle is told, and what happens where readings have several possible sources.
 
-#include "checker/explain/contradiction.hpp"
+#include "checker/diagnose/contradiction.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // Names of operations, as sentences, pictures and reports show them.
 
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 
 #include <gtest/gtest.h>
 

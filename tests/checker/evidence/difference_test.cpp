@@ -1,6 +1,6 @@
 // How a long or nested answer is compared with a right one.
 
-#include "checker/explain/difference.hpp"
+#include "checker/diagnose/difference.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // How long explaining may take, and that its steps do not copy what no verdict needs.
 
-#include "checker/explain/explaining_time.hpp"
+#include "checker/minimise/explaining_time.hpp"
 
 #include <gtest/gtest.h>
 

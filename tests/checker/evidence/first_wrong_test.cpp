@@ -7,9 +7,9 @@
 #include <set>
 
 #include "adapters/objects/shipped.hpp"
+#include "checker/diagnose/right_answers.hpp"
 #include "checker/explain/answer_story.hpp"
-#include "checker/explain/right_answers.hpp"
-#include "checker/explain/small.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/schedule.hpp"
 #include "tests/adapters/objects/script_verdict.hpp"
 #include "tests/adapters/objects/text_object.hpp"

@@ -7,8 +7,8 @@
 #include <sstream>
 #include <string>
 
-#include "adapters/declared_versions.hpp"
 #include "adapters/format.hpp"
+#include "adapters/versions/declared_versions.hpp"
 #include "checker/check.hpp"
 #include "tests/support/versioned_store.hpp"
 

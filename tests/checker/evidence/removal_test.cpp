@@ -1,10 +1,10 @@
 // What the explainer leaves out, held to the validator's own rules, which were written apart.
 
-#include "checker/explain/removal.hpp"
+#include "checker/minimise/removal.hpp"
 
 #include <gtest/gtest.h>
 
-#include "checker/explain/sources_in_time.hpp"
+#include "checker/minimise/sources_in_time.hpp"
 #include "checker/validate/closed.hpp"
 #include "tests/checker/evidence/made_transactions.hpp"
 #include "tests/checker/evidence/random_evidence.hpp"

@@ -1,10 +1,10 @@
 // Long values beside each other: short, marked where something is left out, and different where they differ.
 
-#include "checker/explain/short_values.hpp"
+#include "checker/wording/short_values.hpp"
 
 #include <gtest/gtest.h>
 
-#include "checker/explain/describe.hpp"
+#include "checker/wording/describe.hpp"
 #include "tests/checker/evidence/brute.hpp"
 #include "tests/support/histories.hpp"
 

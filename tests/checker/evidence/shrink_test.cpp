@@ -1,8 +1,8 @@
 // Shrinking within limits: what is needed is found in large cores, and a spent limit is admitted.
 
-#include "checker/explain/describe.hpp"
-#include "checker/explain/phrases.hpp"
-#include "checker/explain/shrink.hpp"
+#include "checker/wording/describe.hpp"
+#include "checker/wording/phrases.hpp"
+#include "checker/minimise/shrink.hpp"
 
 #include <gtest/gtest.h>
 

@@ -9,7 +9,7 @@
 #include <sstream>
 
 #include "adapters/formats/lecture/lecture.hpp"
-#include "checker/explain/small.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/explain/sentence.hpp"
 #include "tests/checker/evidence/brute.hpp"
 #include "tests/support/histories.hpp"

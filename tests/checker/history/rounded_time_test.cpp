@@ -1,4 +1,4 @@
-#include "checker/explain/rounded_time.hpp"
+#include "checker/wording/rounded_time.hpp"
 
 #include <gtest/gtest.h>
 

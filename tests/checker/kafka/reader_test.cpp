@@ -3,9 +3,9 @@
 #include <fstream>
 #include <sstream>
 
-#include "adapters/folder_contents.hpp"
 #include "adapters/format.hpp"
 #include "adapters/lint.hpp"
+#include "adapters/load/folder_contents.hpp"
 #include "checker/check.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/kafka/kafka.hpp"

@@ -1,5 +1,5 @@
-// The fuzzers test readers, and are built without the engines. Here a model always holds, so that adapters/weighing.cpp goes on to read a
-// table with the other meanings of its unknown words.
+// The fuzzers test readers, and are built without the engines. Here a model always holds, so that adapters/load/weighing.cpp goes on to
+// read a table with the other meanings of its unknown words.
 #include "checker/check.hpp"
 
 namespace clio {

@@ -3,7 +3,14 @@ project(consumer LANGUAGES C CXX)
 
 find_package(clio 0.1 REQUIRED)  # as projects that were written for 0.1 ask; the examples ask for 0.2
 
-add_executable(consumer consumer.cpp)
+# Every installed header must find the headers that it includes.
+get_target_property(folders clio::checker INTERFACE_INCLUDE_DIRECTORIES)
+list(GET folders 0 folder)
+file(GLOB_RECURSE headers ${folder}/*.hpp)
+list(TRANSFORM headers REPLACE ".+" "#include \"\\0\"\n")
+file(WRITE ${CMAKE_BINARY_DIR}/all_headers.cpp ${headers})
+
+add_executable(consumer consumer.cpp ${CMAKE_BINARY_DIR}/all_headers.cpp)
 target_link_libraries(consumer PRIVATE clio::checker clio::adapters)
 target_compile_options(consumer PRIVATE -Wall -Wextra -Werror)
 

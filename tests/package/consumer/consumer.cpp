@@ -1,7 +1,10 @@
-// Judges a stale read, first built by hand, then from lecture notation, through the installed headers alone.
+// Uses every C++ name that the manual shows, through the installed headers alone.
 
 #include <array>
-#include <clio/adapters/formats/lecture/lecture.hpp>
+#include <clio/adapters/format.hpp>
+#include <clio/adapters/lint.hpp>
+#include <clio/adapters/objects/lua_object.hpp>
+#include <clio/adapters/process_memory.hpp>
 #include <clio/checker/check.hpp>
 #include <iostream>
 #include <string>
@@ -17,24 +20,29 @@ clio::History built() {
 }
 
 clio::History drawn() {
-  std::string text = "P1: W(x)1\nP2:        R(x)-\n";
-  const std::size_t length = text.size();
-  text.append(clio::kPaddingBytes, '\0');
-  return std::move(clio::read_lecture(std::string_view(text).substr(0, length)).value());
+  clio::ReadOptions options;
+  options.allow_untested = true;
+  return std::move(clio::load_bytes("stale.history", "P1: W(x)1\nP2:        R(x)-\n", options).value().history);
 }
 
 }  // namespace
 
 int main() {
-  const std::array histories{built(), drawn()};
+  clio::set_memory_gauge(clio::process_memory);
+  if (clio::load("missing.jsonl") || clio::lua_object("empty.lua", "")) {
+    std::cerr << "the installed library accepts bad input\n";
+    return 1;
+  }
+  const std::array histories{built(), clio::with_version_order(built(), false), drawn()};
   for (const clio::History& history : histories) {
-    const clio::Verdict linearizable = clio::check(history, clio::kLinearizable);
+    const clio::Verdict linearizable = clio::check(history, clio::kLinearizable, clio::CheckOptions());
     const clio::Verdict sequential = clio::check(history, clio::kSequential);
     if (linearizable.answer != clio::Answer::violated || !linearizable.counterexample || sequential.answer != clio::Answer::satisfied) {
       std::cerr << "the installed library judges otherwise\n";
       return 1;
     }
-    std::cout << "linearizable " << name_of(linearizable.answer) << ", sequential " << name_of(sequential.answer) << '\n';
+    std::cout << "linearizable " << clio::name_of(linearizable.answer) << ", " << clio::classify(history).size() << " models, "
+              << clio::lint(history).size() << " warnings\n";
   }
   return 0;
 }

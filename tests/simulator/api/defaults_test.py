@@ -217,7 +217,7 @@ class CorrectStores(DefaultsTest):
         said = self.gate(1, "--shrink", "2")
         self.assertIn("did not recover", said)
         self.assertIn("waited for five minutes", said)
-        self.assertNotIn("recovery-limit", (self.saved_run() / "replay.json").read_text())
+        self.assertEqual(json.loads((self.saved_run() / "replay.json").read_text())["test"]["settings"]["recovery-limit"], "0")
         self.assertIn("The replay has the same bytes", self.run_command(1, CLIO, "replay", self.saved_run()))
 
     def test_a_slow_acknowledgement_gets_a_longer_timeout(self):

@@ -97,10 +97,10 @@ TEST(UnmatchedResponses, PreventAPassIfTheyResembleAnAcknowledgement) {
        {R"(200 {"result":"persisted","role":"follower"})", R"(200 (Via: n1) {"result":"persisted","role":"leader"})", R"(200 {"ok":true})",
         R"(200 {"note":"not the leader","ok":true})", R"(200 {"ok":true,"warning":"replication failed"})", "201 saved locally", "204"})
     EXPECT_EQ(interpreted(Meaning::acknowledged, rule, text).resembled, Meaning::acknowledged) << text;
-  for (const char* text :
-       {"200 electing", "200 not saved", R"(200 {"applied":false,"ok":true})", "200 queued", "503 ok", "200 only accepted by the leader",
-        R"(200 {"ok":true,"state":"queued"})", R"(200 {"result":"moved","role":"leader"})", R"(200 {"result":"moved","role":"follower"})",
-        R"(200 {"updated":"today"})"})
+  for (const char* text : {"200 electing", "200 not saved", "200 only accepted by the leader", R"(200 {"result":"moved","role":"leader"})",
+                           R"(200 {"updated":"today"})", "200 gespeichert"})
+    EXPECT_NE(interpreted(Meaning::acknowledged, rule, text).changed_field, "") << text;
+  for (const char* text : {"200 queued", "503 ok", R"(200 {"ok":true,"state":"queued"})", R"(200 {"ok":false})"})
     EXPECT_EQ(interpreted(Meaning::acknowledged, rule, text).changed_field, "") << text;
   EXPECT_EQ(interpreted(Meaning::acknowledged, R"(200 {"code":1})", R"(200 {"code":3,"ok":1})").changed_field, "");
 }
@@ -111,10 +111,22 @@ TEST(UnmatchedResponses, PreventAPassIfTheyResembleAValue) {
                            R"(200 {"value":null,"version":2})", R"(200 {"value":"abc","version":2})", R"(200 {"cached":"731000035"})",
                            R"(200 {"value":"731000035","warning":"leader unavailable"})"})
     EXPECT_EQ(interpreted(Meaning::value, rule, text).resembled, Meaning::value) << text;
-  EXPECT_EQ(interpreted(Meaning::value, R"(200 {"value":{value}})", R"(200 {"value":-1})").changed_field, "");
+  EXPECT_EQ(interpreted(Meaning::value, R"(200 {"value":{value}})", R"(200 {"value":-1})").resembled, std::nullopt);
   const RuleSet resp({.protocol = Protocol::resp, .rules = {{Meaning::value, {"$9 {value}"}}}});
   for (const char* text : {"$0", "$3 abc"})
     EXPECT_EQ(resp.interpret({Kind::read, "k1"}, {State::framed, text}).resembled, Meaning::value) << text;
+}
+
+TEST(Rejections, HideNoValueAndMayDenyASuccess) {
+  const auto meaning = [](Kind kind, const std::string& rejected, const std::string& line) {
+    const RuleSet rules({.protocol = Protocol::lines,
+                         .rules = {{Meaning::acknowledged, {"OK"}}, {Meaning::value, {"VALUE {value}"}}, {Meaning::rejected, {rejected}}}});
+    return rules.interpret({kind, "k1", 35}, parse_response(Protocol::lines, line + "\n", true)).meaning;
+  };
+  EXPECT_EQ(meaning(Kind::read, "GOT {value} applied=0", "GOT 731000035 applied=0"), std::nullopt);
+  EXPECT_EQ(meaning(Kind::read, "GOT {any}", "GOT 731000035 applied=1"), std::nullopt);
+  for (const char* line : {"not stored", R"({"stored":false})", "READ ONLY, not accepted", "could not be saved: disk busy"})
+    EXPECT_EQ(meaning(Kind::write, line, line), Meaning::rejected) << line;
 }
 
 TEST(UnmatchedResponses, AreSuggestedAsPatternsThatMatchThem) {

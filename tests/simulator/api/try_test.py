@@ -17,12 +17,13 @@ CAS = ["--cas", "POST /cas?key={key}&old={expected}&value={value}"]
 
 # For each API that can be learnt, a response that must get no meaning.
 LEARNABLE = {"code": '"code":3', "echo": "ask the primary", "not-leader": "not leader", "header-404": "X-Primary", "electing": "electing",
-             "busy": "busy", "number": "-1", "base64": "unavailable", "term": "unavailable", "queued": "queued", "applied-503": "503",
-             "redirect": "307", "cas": "false", "multi-lines": "aborted", "late-lines": "trouble"}
+             "base64": "unavailable", "term": "unavailable", "queued": "queued", "applied-503": "503",
+             "redirect": "307", "cas": "false", "multi-lines": "aborted"}
 # What Clio must name, and what then makes the test pass.
 OVERRIDES = {"bare-404": "--no-missing", "unframed": "--no-missing", "relayed": "--unknown '200 noted'",
-             "flagged": """--unknown '200 {"fresh":false,"value":"{value}"}'""", "reign": "--varies reign", "copies": "--varies copies"}
-UNDER_FAULTS = {"reign", "copies"}
+             "flagged": """--unknown '200 {"fresh":false,"value":"{value}"}'""", "reign": "--varies reign", "copies": "--varies copies",
+             "busy": "--unknown '404 busy'", "number": """--unknown '200 {"value":-1}'""", "late-lines": "--unknown trouble"}
+UNDER_FAULTS = {"reign", "copies", "number", "late-lines"}
 # The response that the failure must quote.
 UNLEARNABLE = {"twin-404": "'404' means that the key is missing", "error-lines": "'error' means that the key is missing",
                "ticket": """'200 {"ticket":{number}}' acknowledges a write"""}
@@ -123,7 +124,7 @@ class Probe(TryTest):
 
     def test_mistakes_name_their_option(self):
         for options, message in ((["--nodes", "many"], "--nodes"), (["--keeps", "linearisble"], "linearizable"), (["--faults", "crsh"], "--faults"),
-                                 (["--seeds", "0"], "--seeds is 0"), (["--header", "x"], "--header is"), (["--liveness", "5"], "5s"),
+                                 (["--seeds", "0"], "--seeds is 0"), (["--header", "x"], "--header must be"), (["--liveness", "5"], "5s"),
                                  (["--value", "200"], "--value"), (["--api", "grpc"], "--api command"), (["--cas", "./ctl {key} {expected} {value}"], "own-server.md"),
                                  (["--first-server", "./kv {id+1}"], "--first-id 1")):
             with self.subTest(options):

@@ -121,7 +121,7 @@ class Sources(ImageTest):
         self.assertEqual((self.mock / "calls").read_text().count("save -o"), 1)
         self.assertFalse(draft.exists())
 
-    def test_the_program_does_not_link_libarchive(self):
+    def test_the_program_does_not_load_the_shared_libarchive(self):
         self.assertNotIn("libarchive", subprocess.run(["ldd", CLIO], capture_output=True, text=True).stdout)
 
 

@@ -262,6 +262,7 @@ class Mounts(RunningTest):
         self.start(services("/shared", "pass"))
         for read in ("f.read()", "os.pread(f.fileno(), 1, 0)", "mmap.mmap(f.fileno(), 0, mmap.MAP_PRIVATE)"):
             self.assertRegex(self.start(services("/data/log", read), status=2), "reads /data/log/all, which .* writes through a shared bind mount")
+            (self.folder / "run.jsonl.rec").unlink()
 
 
 class Network(RunningTest):

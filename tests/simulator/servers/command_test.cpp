@@ -11,7 +11,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/clients/client_run.hpp"
 #include "src/simulator/runtime/own_output.hpp"
 #include "src/simulator/servers/server_faults.hpp"

@@ -9,7 +9,7 @@
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/testing/record/description_rules.hpp"
-#include "src/testing/record/order.hpp"
+#include "src/testing/record/job.hpp"
 #include "src/testing/record/replay_options.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -32,8 +32,8 @@ void change_setting(TestDescription& test, const Setting& setting) {
 
 TestDescription after_an_order(const TestDescription& test) {
   const TemporaryFolder folder;
-  Order{.test = test}.write(folder / "order");
-  return Order::read(folder / "order").test;
+  Job{.test = test}.write(folder / "job");
+  return Job::read(folder / "job").test;
 }
 
 TEST(Description, ReachesAChildAndAReplayWithEverySetting) {
@@ -61,8 +61,8 @@ TEST(Description, ReachesAChildWithBytesThatAreNoText) {
 
 TEST(Description, IsNotReadFromAnyOtherFile) {
   const TemporaryFolder folder;
-  EXPECT_THROW((void)Order::read(folder.write("order", "{}")), UsageError);
-  EXPECT_THROW((void)Order::read(folder / "missing"), UsageError);
+  EXPECT_THROW((void)Job::read(folder.write("order", "{}")), UsageError);
+  EXPECT_THROW((void)Job::read(folder / "missing"), UsageError);
 }
 
 TEST(Description, SaysWhoTakesAMember) {

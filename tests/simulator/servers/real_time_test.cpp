@@ -10,7 +10,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/runtime/process_tree.hpp"
 #include "src/simulator/servers/system_run.hpp"
 #include "src/testing/record/child.hpp"

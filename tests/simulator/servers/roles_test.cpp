@@ -10,7 +10,7 @@
 #include "src/testing/record/description.hpp"
 #include "src/testing/record/scenario_file.hpp"
 #include "src/testing/search/scenario_edits.hpp"
-#include "src/testing/subjects/worlds.hpp"
+#include "src/testing/subjects/fault_profiles.hpp"
 #include "tests/support/simulation.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -150,14 +150,14 @@ TEST_F(RolesOfServers, AreReadOrRefusedWhateverIsDoneToTheirFile) {
 
 TEST_F(RolesOfServers, DrawTheirCountsByTheSeedOfTheStartUnlessTheyAreChosen) {
   test_.given.seeds_per_start = 2;
-  const Worlds worlds(test_);
+  const FaultProfiles profiles(test_);
   std::set<std::size_t> sizes;
   for (std::uint64_t seed = 1; seed < 40; seed += 2) {
-    sizes.insert(worlds.of_seed(seed).scenario.nodes);
-    EXPECT_EQ(worlds.of_seed(seed + 1).scenario.roles, worlds.of_seed(seed).scenario.roles);
+    sizes.insert(profiles.of_seed(seed).scenario.nodes);
+    EXPECT_EQ(profiles.of_seed(seed + 1).scenario.roles, profiles.of_seed(seed).scenario.roles);
   }
   EXPECT_EQ(sizes, (std::set<std::size_t>{6, 9}));
-  const Worlds chosen(description_of({.server_file = test_.servers().server_file, .choose = {"volume.nodes=7"}}, RuntimeKind::sim));
+  const FaultProfiles chosen(description_of({.server_file = test_.servers().server_file, .choose = {"volume.nodes=7"}}, RuntimeKind::sim));
   EXPECT_EQ(chosen.of_seed(5).scenario.nodes, 11U);
 }
 

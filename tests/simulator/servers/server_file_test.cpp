@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <random>
 
-#include "adapters/json/configuration_text.hpp"
+#include "base/json/configuration_text.hpp"
 #include "src/simulator/runtime/runtime.hpp"
 #include "src/simulator/servers/launch.hpp"
 #include "src/simulator/servers/placeholders.hpp"

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "adapters/json/configuration_text.hpp"
+#include "base/json/configuration_text.hpp"
 #include "src/simulator/runtime/log_secrets.hpp"
 #include "tests/support/temporary_folder.hpp"
 

@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <ostream>
 
-#include "adapters/text/shell_word.hpp"
-#include "src/simulator/run/same_past.hpp"
+#include "base/text/shell_word.hpp"
+#include "src/simulator/swarm/same_past.hpp"
 #include "src/testing/search/file_text.hpp"
 #include "src/testing/search/second_run.hpp"
 #include "src/testing/search/when.hpp"

@@ -53,13 +53,13 @@ class GateTest(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
 
-    def gate(self, status, code, arguments="", faults="none", **subject):
+    def gate(self, status, code, arguments="", faults="none", seeds=1, **subject):
         """Returns what the gate has printed, with single spaces for all whitespace."""
         (self.folder / "client.py").write_text(CLIENT)
         (self.folder / "server.py").write_text(SERVER % code)
         commands = {"server": "exec python3 -S server.py {port} " + arguments, "client": "exec python3 -S client.py {addresses[0]}", "nodes": 3}
         subject = {"name": "s", "keeps": ["linearizable"], "settings": SHORT, **({} if "server_file" in subject else commands), **subject}
-        (self.folder / "gate.json").write_text(json.dumps({"clio_gate": 1, "path": ["/usr/bin"], "seeds": {"count": 1}, "limits": {"shrink": 1},
+        (self.folder / "gate.json").write_text(json.dumps({"clio_gate": 1, "path": ["/usr/bin"], "seeds": {"count": seeds}, "limits": {"shrink": 1},
                                                            "faults": {"f": faults}, "subjects": [subject]}))
         ended = subprocess.run([CLIO, "gate", "gate.json"], cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=600)
         self.assertEqual(ended.returncode, status, ended.stdout)
@@ -103,14 +103,14 @@ class Durable(dict):
     def update(self, new):
         os.write(state, json.dumps(new).encode() + b"\\n")
         os.write(log, b"written")
-        os.path.lexists(link) or os.symlink("written", link)
+        os.path.lexists(symlink) or os.symlink("written", symlink)
         dict.update(self, new)
 data = Durable(pair for line in os.pread(state, 99999, 0).splitlines() for pair in json.loads(line).items())
-log, link = os.open(ARGUMENTS[1] + "/log", os.O_RDWR | os.O_CREAT | os.O_APPEND), ARGUMENTS[1] + "/link"
+log, symlink = os.open(ARGUMENTS[1] + "/log", os.O_RDWR | os.O_CREAT | os.O_APPEND), ARGUMENTS[1] + "/link"
 if data: """
         faults = "crash,disk,kills=0,in_sync=0,torn=0,crash_every=500ms,crash_for=100ms"
         for read in ("pass", "os.read(log, 1)", "os.pread(log, 1, 0)", "os.preadv(log, [bytearray(1)], 0)", "mmap.mmap(log, 0, mmap.MAP_PRIVATE)",
-                     "os.sendfile(os.pipe()[1], log, 0, 1)", "os.readlink(link)"):
+                     "os.sendfile(os.pipe()[1], log, 0, 1)", "os.readlink(symlink)"):
             with self.subTest(read), tempfile.TemporaryDirectory() as outside:
                 said = self.gate(0 if read == "pass" else 3, durable + read, "{folder} " + outside, faults, nodes=1, settings={**SHORT, "think": "300ms"})
                 self.assertEqual("recovers data from" in said, read != "pass", said)
@@ -151,7 +151,7 @@ def accepted(link):
 
 class Calibration(GateTest):
     def calibration(self, code, nodes=3):
-        said = self.gate(0, code, "{id}", SWARM, nodes=nodes, client="exec python3 -S client.py {address}",
+        said = self.gate(0, code, "{id}", SWARM, seeds=2, nodes=nodes, client="exec python3 -S client.py {address}",
                          settings={**SHORT, "clients": nodes, "ops": 150, "read-ratio": 0.5})
         self.assertNotIn("calibration run", said)
         return json.loads((self.folder / "clio-gate/latest/result.json").read_text())["cases"][0]["calibration"]

@@ -9,7 +9,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "adapters/input/temporary.hpp"
+#include "base/files/temporary.hpp"
 
 namespace clio::tracer {
 namespace {

@@ -1,6 +1,6 @@
 // What is asked of a case and how it stands: met only where the counts show it, never where they do not.
 
-#include "src/testing/gate/checks.hpp"
+#include "src/testing/gate/results/checks.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // The gate's configuration: what it says, and what is said of what is wrong with it.
-#include "src/testing/gate/config.hpp"
+#include "src/testing/gate/config/config.hpp"
 
 #include <gtest/gtest.h>
 

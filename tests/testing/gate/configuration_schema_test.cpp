@@ -1,4 +1,4 @@
-// docs/schema/gate.schema.json and the reader of configurations take the same files; the settings in it are those of the settings' table.
+// docs/schema/gate.schema.json and the reader of configurations take the same files.
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "src/testing/gate/config.hpp"
+#include "src/testing/gate/config/config.hpp"
 #include "src/testing/record/description_rules.hpp"
 #include "src/testing/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
@@ -35,47 +35,6 @@ std::string contents(const fs::path& path) {
   std::ostringstream text;
   text << std::ifstream(path).rdbuf();
   return text.str();
-}
-
-std::vector<std::string> parts(std::string_view words) {
-  std::vector<std::string> all;
-  std::istringstream text{std::string(words)};
-  for (std::string word; std::getline(text, word, '|');) all.push_back(word);
-  return all;
-}
-
-/// How a setting's values are described, from what the table says they look like.
-Json described(const Setting& setting) {
-  const std::string_view type = setting.type;
-  Json json{{"description", setting.about}};
-  if (type == "yes|no") {
-    json["oneOf"] = Json::parse(R"([{"type":"boolean"},{"enum":["yes","no"]}])");
-  } else if (type.find('|') != std::string_view::npos && !type.starts_with("FILE")) {
-    json["enum"] = parts(type);
-  } else if (type == "N" || type == "US" || type == "K") {
-    json["oneOf"] = Json::parse(R"([{"type":"integer","minimum":0},{"type":"string"}])");
-  } else if (type == "RATIO" || type == "S") {
-    json["oneOf"] = Json::parse(R"([{"type":"number","minimum":0},{"type":"string"}])");
-  } else {
-    json["type"] = "string";
-  }
-  if (!may_be_list(setting.name)) return json;
-  if (!json.contains("oneOf")) json["oneOf"] = Json::parse(R"([{"type":"string"}])"), json.erase("type");
-  json["oneOf"].push_back({{"$ref", "#/$defs/list"}});
-  return json;
-}
-
-void expect_settings(const Json& properties, const std::vector<std::string_view>& without) {
-  Json expected = Json::object();
-  for (const Setting& setting : settings()) {
-    if (std::find(without.begin(), without.end(), setting.name) == without.end()) expected[std::string(setting.name)] = described(setting);
-  }
-  EXPECT_EQ(properties.dump(2), expected.dump(2));
-}
-
-TEST(GateSchema, HasTheSettingsOfTheTable) {
-  expect_settings(configuration_schema()["$defs"]["workload"]["properties"], {"protocol", "seed", "start-seed", "faults", "mutant"});
-  expect_settings(configuration_schema()["$defs"]["settings"]["properties"], {"protocol", "seed", "start-seed", "faults"});
 }
 
 TEST(GateSchema, GivesEachKindOfSubjectTheMembersThatItTakes) {

@@ -3,9 +3,9 @@
 
 #include "adapters/formats/native/native.hpp"
 #include "src/simulator/run/coverage_json.hpp"
-#include "src/testing/gate/checks.hpp"
+#include "src/testing/gate/results/checks.hpp"
 #include "src/testing/search/coverage_text.hpp"
-#include "src/testing/search/shortfalls.hpp"
+#include "src/testing/search/coverage_warnings.hpp"
 #include "tests/testing/gate/gate_of_servers.hpp"
 
 namespace clio::gate {
@@ -33,30 +33,33 @@ TEST_F(GateOfServers, SaysWhatItsRunsHaveTested) {
   EXPECT_EQ(of_one.final_reads.at("k1"), run::Coverage::Names{"n0"});
 }
 
-TEST(Shortfalls, SpareAFollowerThatHasShownThatItTakesPart) {
+TEST(CoverageWarnings, SpareAFollowerThatHasShownThatItTakesPart) {
   run::Coverage coverage{.runs = 1};
   coverage.count("write", run::Coverage::Outcome::ok, {"n0"}, {"n0"});
   coverage.count("write", run::Coverage::Outcome::none, {"n1"}, {"n1"});
-  const auto warns = [&](const Model* kept) { return std::ranges::count(shortfalls(coverage, {&kept, 1}), "silent-node", &Warning::code); };
+  const auto warns = [&](const Model* kept) {
+    return std::ranges::count(coverage_warnings(coverage, {&kept, 1}), "silent-node", &Warning::code);
+  };
   EXPECT_EQ(warns(&kLinearizable), 1);
   coverage.rejoined = {1, 1};
   EXPECT_EQ(warns(&kLinearizable), 0);
   EXPECT_EQ(warns(&kEventual), 1) << "there n0 takes updates without it";
 }
 
-TEST(Shortfalls, NameTransactionsThatNeverOverlapped) {
+TEST(CoverageWarnings, NameTransactionsThatNeverOverlapped) {
   const auto warns = [](std::uint64_t overlapping) {
     const Model* const kept = &kSerializable;
-    return std::ranges::count(shortfalls(run::Coverage{.runs = 2, .overlaps = {2, overlapping}}, {&kept, 1}), "no-overlap", &Warning::code);
+    return std::ranges::count(coverage_warnings(run::Coverage{.runs = 2, .overlaps = {2, overlapping}}, {&kept, 1}), "no-overlap",
+                              &Warning::code);
   };
   EXPECT_EQ(warns(0), 1);
   EXPECT_EQ(warns(1), 0);
 }
 
-TEST(Shortfalls, NameWrittenKeysWithoutAFinalRead) {
+TEST(CoverageWarnings, NameWrittenKeysWithoutAFinalRead) {
   const auto warns = [](const Model* kept, std::uint64_t read) {
     const run::Coverage coverage{.runs = 1, .written_keys = {2, read}};
-    return std::ranges::count(shortfalls(coverage, {&kept, 1}), "few-final-reads", &Warning::code);
+    return std::ranges::count(coverage_warnings(coverage, {&kept, 1}), "few-final-reads", &Warning::code);
   };
   EXPECT_EQ(warns(&kEventual, 1), 1);
   EXPECT_EQ(warns(&kEventual, 2), 0);

@@ -1,5 +1,5 @@
 // A green gate has covered what it was asked for, and has thrown away nothing that it saw.
-#include "src/testing/gate/checks.hpp"
+#include "src/testing/gate/results/checks.hpp"
 #include "tests/testing/gate/gate_of_servers.hpp"
 
 namespace clio::gate {
@@ -38,7 +38,7 @@ class CoveredGate : public GateOfServers {
 
   [[nodiscard]] bool warns(std::string_view code) const {
     const CaseResult one = result().cases.at(0);
-    return std::ranges::count(shortfalls_of(one), code, &Warning::code) + std::ranges::count(one.remarks, code, &Warning::code) > 0;
+    return std::ranges::count(coverage_warnings_of(one), code, &Warning::code) + std::ranges::count(one.remarks, code, &Warning::code) > 0;
   }
 };
 

@@ -1,14 +1,14 @@
 // Walks through all that a test can ask for. Each part needs an account: a gate that has not met it says so.
-#include "src/testing/gate/described.hpp"
+#include "src/testing/gate/config/described.hpp"
 
 #include <gtest/gtest.h>
 
-#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 #include "src/support/text/joined.hpp"
-#include "src/testing/gate/checks.hpp"
+#include "src/testing/gate/results/checks.hpp"
 #include "src/testing/record/description_rules.hpp"
-#include "src/testing/search/shortfalls.hpp"
-#include "src/testing/subjects/worlds.hpp"
+#include "src/testing/search/coverage_warnings.hpp"
+#include "src/testing/subjects/fault_profiles.hpp"
 #include "tests/testing/gate/made_result.hpp"
 
 namespace clio::gate {
@@ -22,13 +22,13 @@ TestDescription test_of_servers(const std::string& faults = "none") {
 
 /// The warnings after a run in which only a read was answered.
 std::string warnings_after_seed_1(const TestDescription& test, run::Coverage coverage = {}) {
-  const run::Worlds worlds(test);
-  const run::Scenario scenario = worlds.draw(1);
+  const run::FaultProfiles profiles(test);
+  const run::Scenario scenario = profiles.draw(1);
   coverage.runs = 1;
   coverage.operations["read"] = {1, 1};
   add_asked(scenario, /*managed=*/true, coverage.faults);
-  worlds.account_for(scenario, coverage);
-  return joined(run::shortfalls(coverage), "\n", &Warning::text);
+  profiles.account_for(scenario, coverage);
+  return joined(run::coverage_warnings(coverage), "\n", &Warning::text);
 }
 
 /// A valid value other than the one that the test has.
@@ -58,10 +58,10 @@ TEST(Accounts, NameEachKindOfFaultThatNeverCame) {
     const std::string name(kind);
     const TestDescription test = test_of_servers("swarm," + name);
     run::Coverage coverage{.runs = 1};
-    const run::Worlds worlds(test);
-    add_asked(worlds.draw(1), /*managed=*/true, coverage.faults);
-    worlds.account_for(worlds.draw(1), coverage);
-    if (name == "delay" && coverage.values["faults"].contains(name)) continue;  // it lasts all run, so a world that has it has met it
+    const run::FaultProfiles profiles(test);
+    add_asked(profiles.draw(1), /*managed=*/true, coverage.faults);
+    profiles.account_for(profiles.draw(1), coverage);
+    if (name == "delay" && coverage.values["faults"].contains(name)) continue;  // it lasts all run, so a profile that has it has met it
     if (name == "threads") {                                                    // each run with it lists its sites
       EXPECT_NE(warnings_after_seed_1(test, {.sites = {{"server", {.locks = 1}}}}).find("no thread reached a site"), std::string::npos);
       continue;
@@ -123,20 +123,20 @@ TEST(Accounts, FindEveryKindAmongTheFirstEightSeeds) {
   for (const char* list : {"swarm,replace,corrupt", "swarm,-rounds,replace,corrupt"}) {
     TestDescription test = test_of_servers(list);
     test.given.seeds_per_start = 8;
-    const run::Worlds worlds(test);
+    const run::FaultProfiles profiles(test);
     for (const std::uint64_t first : {1U, 17U, 161U}) {
       run::FaultEffects asked;
-      add_asked(worlds.draw(first), /*managed=*/true, asked);
+      add_asked(profiles.draw(first), /*managed=*/true, asked);
       for (std::uint64_t seed = first; seed < first + 8; ++seed) {
-        const run::Scenario world = worlds.draw(seed);
-        if (world.faults.rounds || std::string_view(list).find("-rounds") != std::string::npos) asked.erase("round");
-        for (const run::Fault& fault : schedule_of_servers(world)) {
-          if (fault.at >= world.duration / 3) continue;  // the operations may be over by then
+        const run::Scenario profile = profiles.draw(seed);
+        if (profile.faults.rounds || std::string_view(list).find("-rounds") != std::string::npos) asked.erase("round");
+        for (const run::Fault& fault : schedule_of_servers(profile)) {
+          if (fault.at >= profile.duration / 3) continue;  // the operations may be over by then
           asked.erase(std::string(name_of(fault.kind)));
-          if (fault.kind == run::Fault::Kind::crash && !fault.kill && world.faults.forgets != 0) asked.erase(run::kPowerFailures);
+          if (fault.kind == run::Fault::Kind::crash && !fault.kill && profile.faults.forgets != 0) asked.erase(run::kPowerFailures);
         }
         for (const run::FaultType& type : run::fault_table()) {
-          if (type.chance.ratio != nullptr && world.faults.*type.chance.ratio > 0) asked.erase(std::string(type.name));
+          if (type.chance.ratio != nullptr && profile.faults.*type.chance.ratio > 0) asked.erase(std::string(type.name));
         }
       }
       for (const auto& [kind, effect] : asked) ADD_FAILURE() << list << " lacks " << kind << " from seed " << first;

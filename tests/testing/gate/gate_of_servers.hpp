@@ -7,9 +7,9 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/simulator/tracer/simulator.hpp"
-#include "src/testing/gate/result.hpp"
+#include "src/testing/gate/results/result.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/testing/gate/files.hpp"

@@ -8,8 +8,8 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "src/testing/gate/evidence.hpp"
-#include "src/testing/gate/timeline.hpp"
+#include "src/testing/gate/results/evidence.hpp"
+#include "src/testing/gate/reports/timeline.hpp"
 #include "src/analysis/judgement/annotations.hpp"
 #include "tests/testing/gate/files.hpp"
 #include "tests/support/paths.hpp"

@@ -8,7 +8,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "src/testing/gate/result.hpp"
+#include "src/testing/gate/results/result.hpp"
 #include "tests/testing/gate/files.hpp"
 #include "tests/support/paths.hpp"
 

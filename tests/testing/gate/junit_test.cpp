@@ -9,7 +9,7 @@
 #include <map>
 #include <memory>
 
-#include "src/testing/gate/checks.hpp"
+#include "src/testing/gate/results/checks.hpp"
 #include "src/analysis/report/junit.hpp"
 #include "tests/testing/gate/made_result.hpp"
 #include "tests/analysis/report/made_judgement.hpp"

@@ -1,5 +1,5 @@
 // A gate goes on past known failures, and only past them.
-#include "src/testing/gate/known.hpp"
+#include "src/testing/gate/known/known.hpp"
 
 #include "tests/testing/gate/gate_of_servers.hpp"
 #include "tests/testing/gate/made_result.hpp"

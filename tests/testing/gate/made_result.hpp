@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "src/testing/gate/result.hpp"
+#include "src/testing/gate/results/result.hpp"
 
 namespace clio::gate::test {
 

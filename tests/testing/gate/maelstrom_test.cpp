@@ -6,8 +6,8 @@
 #include <cstdlib>
 #include <nlohmann/json.hpp>
 
-#include "adapters/text/shell_word.hpp"
-#include "src/testing/gate/result.hpp"
+#include "base/text/shell_word.hpp"
+#include "src/testing/gate/results/result.hpp"
 #include "tests/analysis/report/json_schema.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/simulation.hpp"

@@ -7,9 +7,9 @@
 #include <fstream>
 #include <sstream>
 
-#include "adapters/text/shell_word.hpp"
-#include "src/testing/gate/evidence.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/testing/gate/gate.hpp"
+#include "src/testing/gate/results/evidence.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/testing/gate/files.hpp"

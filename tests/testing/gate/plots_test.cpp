@@ -1,6 +1,6 @@
 // The page of plots: what it shows is what the result says.
 
-#include "src/testing/gate/plots.hpp"
+#include "src/testing/gate/reports/plots.hpp"
 
 #include <gtest/gtest.h>
 

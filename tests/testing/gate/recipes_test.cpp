@@ -6,8 +6,8 @@
 
 #include "src/simulator/servers/launch.hpp"
 #include "src/simulator/servers/server_file.hpp"
-#include "src/testing/gate/config.hpp"
-#include "src/testing/gate/recipe.hpp"
+#include "src/testing/gate/config/config.hpp"
+#include "src/testing/gate/config/recipe.hpp"
 #include "src/testing/search/file_text.hpp"
 #include "tests/support/paths.hpp"
 

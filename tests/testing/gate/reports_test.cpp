@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "src/testing/gate/report_words.hpp"
+#include "src/testing/gate/reports/report_words.hpp"
 #include "src/support/text/words.hpp"
 #include "tests/testing/gate/made_result.hpp"
 

@@ -1,6 +1,6 @@
 // Paths as a repository names them, whatever the folder that the gate runs in.
 
-#include "src/testing/gate/repository.hpp"
+#include "src/testing/gate/reports/repository.hpp"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

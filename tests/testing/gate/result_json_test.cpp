@@ -6,7 +6,7 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
-#include "src/testing/gate/result.hpp"
+#include "src/testing/gate/results/result.hpp"
 #include "tests/testing/gate/made_result.hpp"
 #include "tests/analysis/report/json_schema.hpp"
 #include "tests/support/paths.hpp"
@@ -122,16 +122,16 @@ INSTANTIATE_TEST_SUITE_P(
         Bad{"/seeds", "[]", "seeds is []; expected an object"}, Bad{"/seeds/from", "18446744073709551615", "seeds.from is 18446744073709551615; expected a whole number from 0 to 9223372036854775807"},
         Bad{"/interrupted", "\"no\"", "interrupted is \"no\"; expected true or false"}, Bad{"/cases", "{}", "cases is {}; expected an array"},
         Bad{"/cases/1", "7", "cases[1] is 7; expected an object"}, Bad{"/cases/0/source", "\"air\"", "cases[0].source is \"air\"; expected one of simulated, processes, command, client, system, server, maelstrom"},
-        Bad{"/cases/0/expect/keeps/0", "\"best\"", "cases[0].expect.keeps is \"best\"; expected a model that this version of Clio knows"},
+        Bad{"/cases/0/expect/keeps/0", "\"best\"", "cases[0].expect.keeps[0] is \"best\"; expected a model that this version of Clio knows"},
         Bad{"/cases/0/findings/odd", "1", "cases[0].findings is \"odd\"; expected findings that this version of Clio knows"},
         Bad{"/cases/0/findings/passed", "\"1\"", "cases[0].findings.passed is \"1\"; expected a whole number from 0 to 9223372036854775807"},
-        Bad{"/cases/0/violated", "[]", "cases[0].violated is []; expected an object"}, Bad{"/cases/1/weaker/0", "[1]", "cases[1].weaker[0] is [1]; expected [seed, model]"},
-        Bad{"/cases/1/weaker/0/1", "2", "cases[1].weaker[0] is 2; expected a model"}, Bad{"/cases/0/latency/count", "1", "cases[0].latency.count is 1; expected the sum of the buckets, 1000"},
-        Bad{"/cases/0/latency/buckets/0", "null", "cases[0].latency.buckets[0] is null; expected [upper end, count]"},
+        Bad{"/cases/0/violated", "[]", "cases[0].violated is []; expected an object"}, Bad{"/cases/1/weaker/0", "[1]", "cases[1].weaker[0] is [1]; expected an array of two values"},
+        Bad{"/cases/1/weaker/0/1", "2", "cases[1].weaker[0] is 2; expected a string"}, Bad{"/cases/0/latency/count", "1", "cases[0].latency.count is 1; expected the sum of the buckets, 1000"},
+        Bad{"/cases/0/latency/buckets/0", "null", "cases[0].latency.buckets[0] is null; expected an array of two values"},
         Bad{"/cases/0/availability_least", "1.5", "cases[0].availability_least is 1.5; expected a number from 0 to 1"},
         Bad{"/cases/1/failures/0/finding", "\"odd\"", "cases[1].failures[0].finding is \"odd\"; expected a finding that this version of Clio knows"},
-        Bad{"/cases/1/failures/0/model", "5", "cases[1].failures[0].model is 5; expected a string"}, Bad{"/cases/1/failures/0/lines", "[\"x\"]", "cases[1].failures[0].lines is \"x\"; expected a whole number from 0 to 9223372036854775807"},
-        Bad{"/weakenings/0", "1", "weakenings is 1; expected a string"}));
+        Bad{"/cases/1/failures/0/model", "5", "cases[1].failures[0].model is 5; expected a string"}, Bad{"/cases/1/failures/0/lines", "[\"x\"]", "cases[1].failures[0].lines[0] is \"x\"; expected a whole number from 0 to 9223372036854775807"},
+        Bad{"/weakenings/0", "1", "weakenings[0] is 1; expected a string"}));
 
 TEST(ResultJson, RefusesWhatIsNoResult) {
   const auto error = [](const char* text) {

@@ -1,6 +1,6 @@
 // Distributions against sorted values, the names of findings, and how a result counts for the exit status.
 
-#include "src/testing/gate/result.hpp"
+#include "src/testing/gate/results/result.hpp"
 
 #include <gtest/gtest.h>
 

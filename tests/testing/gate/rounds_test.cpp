@@ -1,7 +1,7 @@
-// Rounds, lists and worlds that do not starve, from a gate's configuration to the shrunk run.
+// Rounds, lists and profiles that do not starve, from a gate's configuration to the shrunk run.
 
 #include "src/testing/record/description.hpp"
-#include "src/testing/search/shortfalls.hpp"
+#include "src/testing/search/coverage_warnings.hpp"
 #include "src/testing/subjects/servers.hpp"
 #include "tests/testing/gate/gate_of_servers.hpp"
 
@@ -63,8 +63,8 @@ TEST_F(GateOfRounds, AreAScenarioThatMakesTheSameRun) {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     ASSERT_FALSE(seed == 5 && set_setting(test, *setting_named("ops"), "60"));  // the clients then follow a plan
     const run::ServersSubject servers(test);
-    const run::Scenario world = servers.draw(seed);
-    const run::RunRecord first = servers.run(world, site), again = servers.run(as_run(world, first), site);
+    const run::Scenario profile = servers.draw(seed);
+    const run::RunRecord first = servers.run(profile, site), again = servers.run(as_run(profile, first), site);
     ASSERT_GT(first.rounds.size(), 3U) << seed;
     for (const run::RoundAccount& round : first.rounds) EXPECT_TRUE(round.leaders.empty()) << "no log names one, under seed " << seed;
     EXPECT_EQ(rounds_in_words(first.rounds, first.schedule, {}), rounds_in_words(again.rounds, again.schedule, {})) << seed;
@@ -104,8 +104,8 @@ TEST_F(GateOfRounds, GiveWayToFaultsAfterAnswersWhichAScenarioRepeats) {
     ASSERT_FALSE(set_setting(test, *setting_named(name), value));
   const run::Site site{.folder = project_, .program = clio::test::clio_program()};
   const run::ServersSubject servers(test);
-  const run::Scenario world = servers.draw(7);
-  const run::RunRecord first = servers.run(world, site), again = servers.run(as_run(world, first), site);
+  const run::Scenario profile = servers.draw(7);
+  const run::RunRecord first = servers.run(profile, site), again = servers.run(as_run(profile, first), site);
   EXPECT_GT(first.schedule.size(), 1U);
   ASSERT_EQ(first.invoked.size(), again.invoked.size());
   for (std::size_t i = 0; i < first.invoked.size(); ++i) ASSERT_EQ(first.invoked[i].ended, again.invoked[i].ended) << i;
@@ -147,7 +147,7 @@ TEST_F(GateOfRounds, DrawOnlySyncsThatTheClientOutwaitsAndNameSlowerOnes) {
   config_["faults"]["f"] = only_disks + ",slowest=1ms,slow_sync=900ms";
   EXPECT_NE(gate(), 1) << said();
   const CaseResult starved = result().cases.at(0);
-  const std::vector<Warning> advice = shortfalls(starved.coverage);
+  const std::vector<Warning> advice = coverage_warnings(starved.coverage);
   ASSERT_FALSE(advice.empty()) << said();
   EXPECT_TRUE(advice.front().text.ends_with("lower \"slow_sync\" in the fault list (or \"slowest\" for a swarm)")) << advice.front().text;
 }

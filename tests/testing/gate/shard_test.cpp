@@ -1,12 +1,12 @@
 // A gate in shards: together they are what one machine finds, and what does not fit together is named.
-#include "src/testing/gate/shard.hpp"
+#include "src/testing/gate/results/shard.hpp"
 
 #include <gtest/gtest.h>
 
 #include <fstream>
 
-#include "src/testing/gate/evidence.hpp"
 #include "src/testing/gate/gate.hpp"
+#include "src/testing/gate/results/evidence.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio::gate {

@@ -18,10 +18,10 @@ TEST(SwarmInConfiguration, DrawsFromLists) {
           .value();
   std::set<std::tuple<std::size_t, std::string, std::size_t>> seen;
   for (std::uint64_t seed = 1; seed <= 800; ++seed) {
-    const run::Scenario world = config.cases.at(0).runs->draw(seed);
-    seen.emplace(world.nodes, world.workload.object, world.workload.sessions);
-    EXPECT_EQ(world.workload.keys, 7U);
-    EXPECT_EQ(world.workload.cas, 0) << "causal cannot judge it";
+    const run::Scenario profile = config.cases.at(0).runs->draw(seed);
+    seen.emplace(profile.nodes, profile.workload.object, profile.workload.sessions);
+    EXPECT_EQ(profile.workload.keys, 7U);
+    EXPECT_EQ(profile.workload.cas, 0) << "causal cannot judge it";
   }
   EXPECT_EQ(seen.size(), 8U);
 }

@@ -1,5 +1,5 @@
 // The first lines of a failure: who did what, where and when.
-#include "src/testing/gate/timeline.hpp"
+#include "src/testing/gate/reports/timeline.hpp"
 
 #include <gtest/gtest.h>
 

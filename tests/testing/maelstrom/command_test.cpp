@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-#include "adapters/text/shell_word.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/testing/maelstrom/command_line/request.hpp"
 #include "src/testing/maelstrom/store_folder.hpp"
 #include "tests/support/paths.hpp"
@@ -223,7 +223,7 @@ TEST_F(SimulatedMaelstromCommand, EndsAtTheFirstSeedThatIsNotValidWithAnyNumberO
     std::smatch seed;
     EXPECT_TRUE(std::regex_search(out_, seed, std::regex(R"(is valid\.\nSeed (\d+) is invalid: )"))) << out_;
     EXPECT_EQ(std::to_string(stored_runs()), seed.str(1));
-    EXPECT_NE(text("store/latest/replay.json").find("--seed " + seed.str(1) + " "), std::string::npos);
+    EXPECT_NE(text("store/latest/replay.json").find("\"seed\": " + seed.str(1) + ","), std::string::npos);
     return std::regex_replace(out_, std::regex(R"(\d{8}T[\d.]+Z)"), "TIMESTAMP");
   };
   EXPECT_EQ(outcome("1"), outcome("4"));

@@ -4,7 +4,7 @@
 #include <sstream>
 #include <utility>
 
-#include "adapters/json/strict_json.hpp"
+#include "base/json/strict_json.hpp"
 #include "src/testing/maelstrom/fields.hpp"
 
 namespace clio::maelstrom::fake {

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <sstream>
 
-#include "adapters/json/configuration_text.hpp"
+#include "base/json/configuration_text.hpp"
 #include "src/testing/maelstrom/nemesis.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/testing/maelstrom/planned.hpp"

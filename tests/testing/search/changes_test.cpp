@@ -1,13 +1,13 @@
 // The rules of members and versions, and the schedules that are drawn by them.
-#include "src/simulator/run/changes.hpp"
+#include "src/simulator/scenario/changes.hpp"
 
 #include <gtest/gtest.h>
 
 #include <map>
 #include <set>
 
-#include "src/simulator/run/world.hpp"
 #include "src/simulator/servers/server_faults.hpp"
+#include "src/simulator/swarm/fault_profile.hpp"
 #include "src/testing/record/settings.hpp"
 #include "src/testing/search/scenario_edits.hpp"
 
@@ -106,34 +106,34 @@ TEST(Versions, KeepTheirRulesWhateverIsTried) {
   }
 }
 
-Scenario world_with_changes(std::uint64_t seed) {
-  Scenario world = default_system_config();
-  world.seed = seed;
-  world.faults =
+Scenario profile_with_changes(std::uint64_t seed) {
+  Scenario profile = default_system_config();
+  profile.seed = seed;
+  profile.faults =
       faults_of_servers("swarm,scale=1s", RuntimeKind::sim, std::vector<std::string>{"compact", kMembersName, kVersionsName}).value();
-  draw_world(world, {});
+  draw_profile(profile, {});
   const Versions versions({.nodes = NodeSet::first(3), .count = 2, .finalizes = true});
-  world.schedule = schedule_of_servers(world, {Membership({{.nodes = NodeSet::first(3)}}), versions});
-  return world;
+  profile.schedule = schedule_of_servers(profile, {Membership({{.nodes = NodeSet::first(3)}}), versions});
+  return profile;
 }
 
-TEST(WorldsWithChanges, HaveCalmUpgradesAndMostlyAllKinds) {
+TEST(ProfilesWithChanges, HaveCalmUpgradesAndMostlyAllKinds) {
   for (const std::uint64_t seed : {3U, 7U}) {
-    const std::vector<Fault> calm = world_with_changes(seed).schedule.value();
+    const std::vector<Fault> calm = profile_with_changes(seed).schedule.value();
     ASSERT_EQ(calm.size(), 4U);
     EXPECT_EQ(std::ranges::count(calm, Fault::Kind::upgrade, &Fault::kind), 3);
     EXPECT_EQ(calm[1].at < calm[0].until, seed == 7);
     EXPECT_TRUE(calm[3].kind == Fault::Kind::finalize && calm[3].at > calm[2].until);
   }
-  std::map<std::string, int> worlds;
+  std::map<std::string, int> profiles;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
-    for (const std::string& name : world_with_changes(seed).faults.commands) ++worlds[name];
+    for (const std::string& name : profile_with_changes(seed).faults.commands) ++profiles[name];
   }
-  for (const char* name : {"compact", kMembersName, kVersionsName}) EXPECT_GT(worlds[name], 55) << name;
+  for (const char* name : {"compact", kMembersName, kVersionsName}) EXPECT_GT(profiles[name], 55) << name;
 }
 
-TEST(WorldsWithChanges, KeepTheirRestartsWithoutVersions) {
-  const std::vector<Fault> plain = without_faults(world_with_changes(3), kVersionsName).schedule.value();
+TEST(ProfilesWithChanges, KeepTheirRestartsWithoutVersions) {
+  const std::vector<Fault> plain = without_faults(profile_with_changes(3), kVersionsName).schedule.value();
   EXPECT_EQ(plain.size(), 3U);
   EXPECT_EQ(std::ranges::count(plain, Fault::Kind::restart, &Fault::kind), 3);
 }

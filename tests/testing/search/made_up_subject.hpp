@@ -2,6 +2,7 @@
 
 #include <functional>
 
+#include "src/testing/record/description.hpp"
 #include "src/testing/search/subject.hpp"
 
 namespace clio::test {
@@ -13,7 +14,7 @@ class MadeUpSubject : public run::Subject {
   explicit MadeUpSubject(Run make) : Subject({.repeats = true, .in_memory = true}, {}), make_(std::move(make)) {}
 
   [[nodiscard]] run::RunRecord run(const run::Scenario& scenario, const run::Site& site) const override { return make_(scenario, site); }
-  [[nodiscard]] run::Replay replay(const run::Scenario&, const std::string&, const std::string&) const override { return {}; }
+  [[nodiscard]] TestDescription test_of(const run::Scenario&) const override { return {}; }
   [[nodiscard]] Description describe(std::optional<std::uint64_t>) const override { return {}; }
 
  private:

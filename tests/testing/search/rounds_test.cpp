@@ -1,4 +1,4 @@
-#include "src/simulator/run/rounds.hpp"
+#include "src/simulator/swarm/rounds.hpp"
 
 #include <gtest/gtest.h>
 
@@ -6,10 +6,10 @@
 #include <map>
 #include <set>
 
+#include "src/simulator/faults/signs.hpp"
 #include "src/simulator/run/round_account.hpp"
-#include "src/simulator/run/signs.hpp"
-#include "src/simulator/run/world.hpp"
 #include "src/simulator/servers/server_faults.hpp"
+#include "src/simulator/swarm/fault_profile.hpp"
 
 namespace clio::run {
 namespace {
@@ -21,7 +21,7 @@ class Game final : private FaultRunner::Nodes {
   Game(const std::string& faults, std::uint64_t seed, std::size_t nodes, Roles roles = {}) : scenario{.seed = seed, .nodes = nodes} {
     scenario.roles = std::move(roles);
     scenario.faults = faults_of_servers(faults + ",scale=300ms", RuntimeKind::sim).value();
-    draw_world(scenario, {});
+    draw_profile(scenario, {});
   }
 
   RoundOdds& odds() { return *scenario.faults.rounds; }

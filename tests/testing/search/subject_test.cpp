@@ -1,9 +1,13 @@
 // What every subject that repeats must do, tried on the included store, on servers and on Maelstrom's nodes.
 #include <gtest/gtest.h>
 
-#include "adapters/text/shell_word.hpp"
+#include <nlohmann/json.hpp>
+
+#include "base/text/shell_word.hpp"
 #include "src/simulator/servers/server_faults.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/testing/record/description_json.hpp"
+#include "src/testing/saved_runs/replay_command.hpp"
 #include "src/testing/search/file_text.hpp"
 #include "src/testing/search/second_run.hpp"
 #include "src/testing/search/seeds.hpp"
@@ -80,10 +84,11 @@ TEST_P(EverySubject, MakesTheSameRunFromItsPrintedCommand) {
     const Site first = site(scenario.plan ? "planned" : "drawn"), again = site(scenario.plan ? "planned again" : "drawn again");
     ASSERT_TRUE(subject_->run(scenario, first).history);
     const std::string file = scenario.plan ? shell_quoted((first.folder / files.scenario).string()) : "";
-    const Replay replay = subject_->replay(scenario, file, shell_quoted(again.folder.string()));
-    ASSERT_TRUE(run_shell(replay.command, again));
-    EXPECT_EQ(file_text(again.folder / replay.files.history), file_text(first.folder / files.history)) << replay.command;
-    EXPECT_EQ(file_text(again.folder / replay.files.trace), file_text(first.folder / files.trace)) << replay.command;
+    const TestDescription saved = description_in(description_json(subject_->test_of(scenario)));
+    const std::string command = replay_command(saved, scenario.seed, file, shell_quoted(again.folder.string()));
+    ASSERT_TRUE(run_shell(command, again));
+    EXPECT_EQ(file_text(again.folder / files.history), file_text(first.folder / files.history)) << command;
+    EXPECT_EQ(file_text(again.folder / files.trace), file_text(first.folder / files.trace)) << command;
   }
 }
 

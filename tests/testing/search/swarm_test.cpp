@@ -4,62 +4,62 @@
 #include <map>
 #include <set>
 
-#include "src/simulator/run/same_past.hpp"
-#include "src/simulator/run/time_scale.hpp"
+#include "src/simulator/scenario/time_scale.hpp"
 #include "src/simulator/servers/server_faults.hpp"
+#include "src/simulator/swarm/same_past.hpp"
 #include "src/store/catalogue/catalogue.hpp"
-#include "src/testing/search/shortfalls.hpp"
+#include "src/testing/search/coverage_warnings.hpp"
 #include "src/testing/subjects/included_store.hpp"
 
 namespace clio::run {
 namespace {
 
-/// The worlds of servers under the first 300 seeds.
-std::vector<Scenario> worlds_of(const std::string& list, const GivenSettings& given = {}, const OwnFaultNames& own = kNoOwnFaults) {
+/// The profiles of servers under the first 300 seeds.
+std::vector<Scenario> profiles_of(const std::string& list, const GivenSettings& given = {}, const OwnFaultNames& own = kNoOwnFaults) {
   TestDescription test = description_of({.server = "./server"}, RuntimeKind::sim);
   test.scenario.faults = faults_of_servers(list, RuntimeKind::sim, own).value();
   test.given = given;
-  const Worlds worlds(test);
+  const FaultProfiles profiles(test);
   std::vector<Scenario> all;
-  for (std::uint64_t seed = 1; seed <= 300; ++seed) all.push_back(worlds.of_seed(seed).scenario);
+  for (std::uint64_t seed = 1; seed <= 300; ++seed) all.push_back(profiles.of_seed(seed).scenario);
   return all;
 }
 
-bool world_crashes(const Scenario& world) {
-  return world.faults.crash_every > 0 || (world.faults.rounds && world.faults.rounds->crash_probability > 0);
+bool profile_crashes(const Scenario& profile) {
+  return profile.faults.crash_every > 0 || (profile.faults.rounds && profile.faults.rounds->crash_probability > 0);
 }
 
 TEST(Swarm, LeavesKindsOutAndDrawsRatesOverOrdersOfMagnitude) {
-  const std::vector<Scenario> worlds = worlds_of("swarm");
-  const auto crashing = std::ranges::count_if(worlds, world_crashes);
+  const std::vector<Scenario> profiles = profiles_of("swarm");
+  const auto crashing = std::ranges::count_if(profiles, profile_crashes);
   EXPECT_GT(crashing, 100);
   EXPECT_LT(crashing, 270);
   std::set<Time> syncs;
-  for (const Scenario& world : worlds) syncs.insert(world.faults.slow_sync);
+  for (const Scenario& profile : profiles) syncs.insert(profile.faults.slow_sync);
   syncs.erase(0);
   EXPECT_GT(*syncs.rbegin(), 30 * *syncs.begin());
-  EXPECT_TRUE(std::ranges::any_of(worlds, [](const auto& world) { return world.faults.down_max == world.nodes; }));
+  EXPECT_TRUE(std::ranges::any_of(profiles, [](const auto& profile) { return profile.faults.down_max == profile.nodes; }));
 }
 
-TEST(Swarm, HasAllAsOneOfItsWorlds) {
+TEST(Swarm, HasAllAsOneOfItsProfiles) {
   const Faults all = faults_of_servers("all,restart,stall", RuntimeKind::sim).value();
-  const auto is_all = [&](Scenario world) { return world.faults.swarm.reset(), world.faults == all; };
-  const auto count = std::ranges::count_if(worlds_of("swarm,-rounds"), is_all);
+  const auto is_all = [&](Scenario profile) { return profile.faults.swarm.reset(), profile.faults == all; };
+  const auto count = std::ranges::count_if(profiles_of("swarm,-rounds"), is_all);
   EXPECT_GT(count, 10);
   EXPECT_LT(count, 60);
 }
 
 TEST(Swarm, HasOnlyTheKindsThatItIsAskedFor) {
-  for (const Scenario& world : worlds_of("swarm,-clock,-crash,down_max=1")) {
-    EXPECT_FALSE(world_crashes(world));
-    EXPECT_EQ(world.faults.skew_max + world.faults.clock_every + world.faults.replace_every + world.faults.corrupt_every, 0);
-    EXPECT_EQ(world.faults.down_max, 1U);
+  for (const Scenario& profile : profiles_of("swarm,-clock,-crash,down_max=1")) {
+    EXPECT_FALSE(profile_crashes(profile));
+    EXPECT_EQ(profile.faults.skew_max + profile.faults.clock_every + profile.faults.replace_every + profile.faults.corrupt_every, 0);
+    EXPECT_EQ(profile.faults.down_max, 1U);
   }
-  for (const Scenario& world : worlds_of("swarm,crash_every=0")) EXPECT_FALSE(world_crashes(world));
-  const std::vector<Scenario> worlds = worlds_of("swarm,replace", {}, {{"compact"}});
-  EXPECT_TRUE(std::ranges::any_of(worlds, [](const auto& world) { return world.faults.replace_every > 0; }));
-  EXPECT_TRUE(std::ranges::any_of(worlds, [](const auto& world) { return !world.faults.commands.empty(); }));
-  for (const Scenario& world : worlds) EXPECT_TRUE(world.faults.replace_every == 0 || world.faults.down_max == 0);
+  for (const Scenario& profile : profiles_of("swarm,crash_every=0")) EXPECT_FALSE(profile_crashes(profile));
+  const std::vector<Scenario> profiles = profiles_of("swarm,replace", {}, {{"compact"}});
+  EXPECT_TRUE(std::ranges::any_of(profiles, [](const auto& profile) { return profile.faults.replace_every > 0; }));
+  EXPECT_TRUE(std::ranges::any_of(profiles, [](const auto& profile) { return !profile.faults.commands.empty(); }));
+  for (const Scenario& profile : profiles) EXPECT_TRUE(profile.faults.replace_every == 0 || profile.faults.down_max == 0);
 }
 
 TEST(Swarm, RefusesWhatItDoesNotKnow) {
@@ -74,17 +74,17 @@ TEST(Swarm, RefusesWhatItDoesNotKnow) {
 
 TEST(Swarm, DrawsTheSettingsThatAreNotFixed) {
   std::set<std::size_t> clients, nodes;
-  for (const Scenario& world : worlds_of("swarm", {.fixed = {"keys", "think", "nodes"}, .lists = {{"nodes", {"3", "5"}}}})) {
-    EXPECT_EQ(world.workload.keys, default_system_config().workload.keys);
-    EXPECT_EQ(world.workload.think, default_system_config().workload.think);
-    clients.insert(world.workload.sessions), nodes.insert(world.nodes);
+  for (const Scenario& profile : profiles_of("swarm", {.fixed = {"keys", "think", "nodes"}, .lists = {{"nodes", {"3", "5"}}}})) {
+    EXPECT_EQ(profile.workload.keys, default_system_config().workload.keys);
+    EXPECT_EQ(profile.workload.think, default_system_config().workload.think);
+    clients.insert(profile.workload.sessions), nodes.insert(profile.nodes);
   }
   EXPECT_GT(clients.size(), 4U);
   EXPECT_EQ(nodes, (std::set<std::size_t>{3, 5}));
 }
 
 TEST(Swarm, StretchesItsFaultsWithTheScale) {
-  const std::vector<Scenario> quick = worlds_of("swarm,scale=100ms"), slow = worlds_of("swarm,scale=10s");
+  const std::vector<Scenario> quick = profiles_of("swarm,scale=100ms"), slow = profiles_of("swarm,scale=10s");
   Time of_quick = 0, of_slow = 0;
   for (std::size_t i = 0; i < quick.size(); ++i) of_quick += quick[i].faults.lag, of_slow += slow[i].faults.lag;
   EXPECT_NEAR(static_cast<double>(of_slow) / static_cast<double>(of_quick), 100, 20);
@@ -125,12 +125,12 @@ std::string shapes_of(const Expectation& expect, const std::map<std::string, std
   test.given.seeds_per_start = 4;
   EXPECT_FALSE(set_setting(test, *setting_named("faults"), "swarm"));
   for (const auto& [name, value] : given) EXPECT_FALSE(set_setting(test, *setting_named(name), value));
-  const Worlds worlds(test);
+  const FaultProfiles profiles(test);
   std::string shapes;
   for (std::uint64_t seed = 1; seed <= 24; seed += 4) {
-    const Workload workload = worlds.draw(seed).workload;
+    const Workload workload = profiles.draw(seed).workload;
     EXPECT_TRUE(!workload.one_writer || workload.keys >= workload.sessions);
-    EXPECT_TRUE(same_start(worlds.draw(seed), worlds.draw(seed + 3)));
+    EXPECT_TRUE(same_start(profiles.draw(seed), profiles.draw(seed + 3)));
     shapes += workload.one_writer ? '1' : workload.keys == kManyKeys && workload.rotates ? 'M' : '-';
   }
   return shapes;
@@ -157,10 +157,10 @@ TEST(Swarm, DrawsNoShapeAgainstWhatIsGiven) {
 
 TEST(Swarm, FinalReadsOfManyKeysHideNoUnansweredOperations) {
   Coverage coverage{.runs = 1, .operations = {{"write", {100, 20}}, {"final read", {900, 900}}}};
-  ASSERT_EQ(shortfalls(coverage).size(), 1U);
-  EXPECT_TRUE(shortfalls(coverage).front().text.starts_with("only 20 % of the operations before the final reads succeeded"));
+  ASSERT_EQ(coverage_warnings(coverage).size(), 1U);
+  EXPECT_TRUE(coverage_warnings(coverage).front().text.starts_with("only 20 % of the operations before the final reads succeeded"));
   coverage.operations["write"].answered = 80;
-  EXPECT_TRUE(shortfalls(coverage).empty());
+  EXPECT_TRUE(coverage_warnings(coverage).empty());
 }
 
 /// A store in outline. Updates stop for `failover` when its leader is away, but no longer than until 300 ms after its return.
@@ -223,7 +223,7 @@ TEST(NamedFaults, OccurInAGoodShareOfASwarm) {
   for (std::uint64_t seed = 1; seed <= 32; ++seed) {
     Scenario scenario{.seed = seed};
     scenario.faults = faults_of_servers("swarm,corrupt,scale=1s", RuntimeKind::sim).value();
-    draw_world(scenario, {});
+    draw_profile(scenario, {});
     with_damage += scenario.faults.corrupt_every > 0 ? 1 : 0;
   }
   EXPECT_GE(with_damage, 16);
@@ -261,18 +261,19 @@ TEST(TimeScale, FollowsTheElectionTimeoutOfAStore) {
   config.options.timing.election = 3 * kSecond;
   const IncludedStore slow(config);
   quick.prepare({}), slow.prepare({});
-  EXPECT_LE(quick.worlds().scale(), 300 * kMillisecond);
-  EXPECT_GE(slow.worlds().scale(), 3 * kSecond);
-  EXPECT_LE(slow.worlds().scale(), 7 * kSecond);
+  EXPECT_LE(quick.profiles().scale(), 300 * kMillisecond);
+  EXPECT_GE(slow.profiles().scale(), 3 * kSecond);
+  EXPECT_LE(slow.profiles().scale(), 7 * kSecond);
 }
 
-long with_rounds(const std::vector<Scenario>& worlds) { return std::ranges::count_if(worlds, &Scenario::plays_rounds); }
+long with_rounds(const std::vector<Scenario>& profiles) { return std::ranges::count_if(profiles, &Scenario::plays_rounds); }
 
-TEST(Swarm, PlaysRoundsInSomeWorldsOrInAllOrInNone) {
-  EXPECT_EQ(with_rounds(worlds_of("swarm")), 243);
-  EXPECT_EQ(with_rounds(worlds_of("rounds")), 300);
-  EXPECT_EQ(with_rounds(worlds_of("rounds,-partition")), 300);
-  for (const char* list : {"swarm,-rounds", "swarm,-partition", "swarm,crash_every=2s"}) EXPECT_EQ(with_rounds(worlds_of(list)), 0) << list;
+TEST(Swarm, PlaysRoundsInSomeProfilesOrInAllOrInNone) {
+  EXPECT_EQ(with_rounds(profiles_of("swarm")), 243);
+  EXPECT_EQ(with_rounds(profiles_of("rounds")), 300);
+  EXPECT_EQ(with_rounds(profiles_of("rounds,-partition")), 300);
+  for (const char* list : {"swarm,-rounds", "swarm,-partition", "swarm,crash_every=2s"})
+    EXPECT_EQ(with_rounds(profiles_of(list)), 0) << list;
   EXPECT_EQ(faults_of_servers("rounds", RuntimeKind::tcp).error(),
             "found \"rounds\", which works only with servers that run in the simulator; use \"swarm\" instead");
   EXPECT_TRUE(faults_of_servers("rounds,corrupt", RuntimeKind::sim)
@@ -286,7 +287,7 @@ TEST(Swarm, LeavesTheNameRoundsToAFaultOfTheUsers) {
   const OwnFaultNames own{{"rounds"}};
   EXPECT_FALSE(is_name_of_fault("rounds") || is_name_of_fault("round"));
   EXPECT_EQ(faults_of_servers("rounds", RuntimeKind::sim, own).value().commands, *own);
-  EXPECT_EQ(with_rounds(worlds_of("swarm", {}, own)), 0);
+  EXPECT_EQ(with_rounds(profiles_of("swarm", {}, own)), 0);
 }
 
 TEST(Swarm, StillTakesTheNamesOfAimedFaults) {
@@ -295,16 +296,16 @@ TEST(Swarm, StillTakesTheNamesOfAimedFaults) {
 }
 
 TEST(Swarm, LetsRoundsPaceOnlyClientsWhosePaceIsNotGiven) {
-  for (const Scenario& world : worlds_of("rounds")) EXPECT_TRUE(world.calls_on_demand());
+  for (const Scenario& profile : profiles_of("rounds")) EXPECT_TRUE(profile.calls_on_demand());
   for (const char* given : {"ops", "think", "bursts"}) {
-    for (const Scenario& world : worlds_of("rounds", {.fixed = {given}})) EXPECT_FALSE(world.calls_on_demand()) << given;
+    for (const Scenario& profile : profiles_of("rounds", {.fixed = {given}})) EXPECT_FALSE(profile.calls_on_demand()) << given;
   }
 }
 
 TEST(Swarm, DrawsNoSlowerSyncsAndPacketsThanItIsTold) {
-  for (const Scenario& world : worlds_of("swarm,scale=20s,slowest=8ms")) {
-    EXPECT_LE(world.faults.slow_sync, 8 * kMillisecond + 4);
-    EXPECT_LE(world.faults.lag, 4 * kMillisecond);
+  for (const Scenario& profile : profiles_of("swarm,scale=20s,slowest=8ms")) {
+    EXPECT_LE(profile.faults.slow_sync, 8 * kMillisecond + 4);
+    EXPECT_LE(profile.faults.lag, 4 * kMillisecond);
   }
 }
 

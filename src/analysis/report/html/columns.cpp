@@ -17,7 +17,8 @@
 #include <unordered_map>
 
 #include "adapters/formats/lecture/notation.hpp"
-#include "checker/explain/describe.hpp"
+#include "checker/support/characters.hpp"
+#include "checker/wording/describe.hpp"
 #include "checker/history/initial_spelling.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/relations/base_relations.hpp"
@@ -54,8 +55,7 @@ class Array {
 /// At most `size` bytes of the text, whole characters, and how many bytes are missing.
 std::string cut_text(const std::string& text, std::size_t size) {
   if (text.size() <= size) return text;
-  std::size_t end = size;
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80) --end;
+  const std::size_t end = whole_characters(text, size).size();
   return text.substr(0, end) + "… (" + std::to_string(text.size() - end) + " more bytes)";
 }
 

@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "adapters/text/utf8.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/across_keys.hpp"
 #include "checker/engines/merged_order.hpp"
 #include "checker/history/duration.hpp"

@@ -20,14 +20,16 @@
 #include <optional>
 #include <unordered_map>
 
-#include "adapters/input/input_text.hpp"
-#include "adapters/json/json_cursor.hpp"
+#include "base/files/input_text.hpp"
+#include "base/json/json_cursor.hpp"
+#include "checker/support/characters.hpp"
 #include "checker/support/number_text.hpp"
 #include "src/analysis/report/html/arrivals.hpp"
 #include "src/analysis/report/html/heartbeats.hpp"
 #include "src/analysis/report/html/trace_event.hpp"
 #include "src/analysis/report/html/trace_invocations.hpp"
 #include "src/analysis/report/html/trace_selection.hpp"
+#include "src/migrations/trace.hpp"
 
 namespace clio {
 namespace {
@@ -36,35 +38,13 @@ using Token = std::pair<std::uint64_t, std::uint64_t>;  // session, request
 
 std::string cut_to(std::string_view text, std::size_t bytes) {
   if (text.size() <= bytes) return std::string(text);
-  while (bytes > 0 && (static_cast<unsigned char>(text[bytes]) & 0xC0) == 0x80) --bytes;
-  return std::string(text.substr(0, bytes)) + "…";
+  return std::string(whole_characters(text, bytes)) + "…";
 }
 
 /// The text of a body that is a JSON string. Any other stays JSON.
 std::string text_of_body(std::string_view json) {
   JsonCursor cursor(json);
   return (json.starts_with('"') ? cursor.string() : std::nullopt).value_or(std::string(json));
-}
-
-/// A fault in a trace of version 0.5 has neither a label nor an id, and its text may end with its times.
-std::string_view label_in_older_trace(std::string_view text) {
-  for (const std::string_view before : {" to ", " from ", " at "}) {
-    const std::string_view words = text.substr(0, text.find_last_not_of("0123456789") + 1);
-    if (words.size() < text.size() && words.ends_with(before)) text = words.substr(0, words.size() - before.size());
-  }
-  return text;
-}
-
-/// In a trace of version 0.6 or earlier, only its text shows that a message has bytes of a server: "9 bytes: put k0 1.".
-std::string label_of_older_message(const std::string& text) {
-  const std::size_t size_end = text.find(" byte");
-  return size_end != std::string::npos && text.find('{') > size_end ? text.substr(0, text.find(':')) : "";
-}
-
-/// Such a trace does not say which finding quotes a line either.
-bool is_quoted_in_older_trace(std::string_view line, const std::string& finding) {
-  constexpr std::size_t kComparedBytes = 40;
-  return finding.find(line.substr(line.size() - std::min(line.size(), kComparedBytes))) != std::string::npos;
 }
 
 class Reader {
@@ -230,7 +210,7 @@ class Reader {
     if (what == "fault") {
       open_faults_.push_back(trace_.faults.size());
       trace_.faults.push_back({.from = at, .text = intern(event.text), .kind = intern(event.kind), .round = event.round.value_or(0), .line = line_,
-                               .label = intern(event.label.empty() ? label_in_older_trace(event.text) : event.label), .because = intern(event.because), .id = event.id.value_or(0)});
+                               .label = intern(event.label.empty() ? migrations::label_of_fault(event.text) : event.label), .because = intern(event.because), .id = event.id.value_or(0)});
       for (const std::uint64_t number : event.nodes) {
         if (const auto hit = node(number)) trace_.faults.back().nodes.push_back(*hit);
       }
@@ -263,7 +243,7 @@ class Reader {
   void finding(const TraceEvent& event, Time at) {
     trace_.findings.push_back({at, event.kind, cut_to(event.text, Trace::kLineMax), cut_to(text_of_body(event.body), Trace::kLineMax), line_, event.label == "finally", event.reference});
     for (const auto& [note, ids] : quoted_) {
-      if (event.id ? std::count(ids.begin(), ids.end(), *event.id) > 0 : is_quoted_in_older_trace(trace_.texts[note.text], event.text)) trace_.findings.back().quotes.push_back(note);
+      if (event.id ? std::count(ids.begin(), ids.end(), *event.id) > 0 : migrations::finding_quotes(event.text, trace_.texts[note.text])) trace_.findings.back().quotes.push_back(note);
     }
   }
 
@@ -278,7 +258,7 @@ class Reader {
     }
     const bool is_copy_from_start = event.what == "delivered" && !event.label.empty() && !links_.contains(link);
     if (event.what == "sent" || is_copy_from_start) {
-      const std::string label = event.label.empty() ? label_of_older_message(event.text) : event.label;
+      const std::string label = event.label.empty() ? migrations::label_of_message(event.text) : event.label;
       const bool is_traffic = !trace_.named && !label.empty();
       trace_.of_servers = trace_.of_servers || is_traffic || event.text == "connect";
       const bool has_bytes = is_traffic && !(event.body.empty() && event.hex.empty());  // else its first bytes are all there is
@@ -313,7 +293,7 @@ class Reader {
       return std::find_if(open_faults_.begin(), open_faults_.end(), [&](std::size_t fault) { return trace_.faults[fault].*member == value; });
     };
     auto open = event.id ? open_with(&Trace::Fault::id, *event.id) : open_with(&Trace::Fault::text, intern(event.text));
-    if (open == open_faults_.end() && !event.id) open = open_with(&Trace::Fault::label, intern(label_in_older_trace(event.text)));
+    if (open == open_faults_.end() && !event.id) open = open_with(&Trace::Fault::label, intern(migrations::label_of_fault(event.text)));
     if (open == open_faults_.end()) return;
     trace_.faults[*open].until = at, trace_.faults[*open].end_line = line_;
     open_faults_.erase(open);

@@ -3,8 +3,8 @@
 
 #include <charconv>
 
-#include "adapters/json/json_cursor.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/json/json_cursor.hpp"
+#include "base/text/utf8.hpp"
 #include "checker/support/number_text.hpp"
 
 namespace clio {

@@ -90,7 +90,7 @@ class Mappings {
     const std::string library = link_target(call.path_of(call.integer(4))), name = library.substr(library.rfind('/') + 1);
     if (is_code && !kGetrandomCode.empty() && name.starts_with("libstdc++.so")) return replace_random_device(call, library);
     // Before glibc 2.34, the locks are in libpthread-2.NN.so.
-    return is_beginning && !call.kernel().options().has_old_timing && (name == "libc.so.6" || name.starts_with("libpthread-2."))
+    return is_beginning && call.kernel().options().yields_at_locks && (name == "libc.so.6" || name.starts_with("libpthread-2."))
                ? redirect_locks(call, library)
                : pass();
   }

@@ -46,7 +46,7 @@ class ProgramFile {
     [[nodiscard]] std::string_view from(std::uint64_t begin) const { return rest_of(bytes, begin - address); }
   };
 
-  /// Opens the file. If it is not an ELF file, it is treated as having no sections. Throws Error if libdw is missing.
+  /// Opens the file. If it is not an ELF file, it is treated as having no sections.
   explicit ProgramFile(const std::string& path);
 
   /// Returns an empty Section if the file has no section with this name.

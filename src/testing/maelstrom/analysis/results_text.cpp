@@ -6,7 +6,7 @@
 #include <charconv>
 #include <stdexcept>
 
-#include "adapters/edn/lexer.hpp"
+#include "base/edn/lexer.hpp"
 #include "src/support/text/joined.hpp"
 
 namespace clio::maelstrom::judging {

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <map>
 
-#include "adapters/json/json_cursor.hpp"
+#include "base/json/json_cursor.hpp"
 
 namespace clio::maelstrom::clients {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <vector>
 
-#include "adapters/json/json_cursor.hpp"
-#include "adapters/text/utf8.hpp"
+#include "base/json/json_cursor.hpp"
+#include "base/text/utf8.hpp"
 #include "src/testing/maelstrom/mistakes.hpp"
 
 namespace clio::maelstrom::clients {

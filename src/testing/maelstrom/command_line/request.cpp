@@ -10,8 +10,8 @@
 #include <set>
 #include <thread>
 
-#include "adapters/json/configuration_text.hpp"
-#include "adapters/text/shell_word.hpp"
+#include "base/json/configuration_text.hpp"
+#include "base/text/shell_word.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/support/decimal.hpp"
 #include "src/simulator/runtime/line_patterns.hpp"

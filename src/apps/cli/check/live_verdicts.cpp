@@ -1,0 +1,40 @@
+// Tested by tests/apps/cli/live_verdicts_test.cpp.
+#include "src/apps/cli/check/live_verdicts.hpp"
+
+#include <utility>
+
+namespace clio {
+
+LiveVerdicts::LiveVerdicts(TextOptions options, std::chrono::milliseconds patience, std::function<void(const std::string&)> print)
+    : options_(std::move(options)), print_(std::move(print)) {
+  watcher_.start([this, patience] {
+    if (!watcher_.sleep(patience)) return;
+    const std::lock_guard lock(mutex_);
+    telling_ = true;
+    tell();
+  });
+}
+
+LiveVerdicts::~LiveVerdicts() { (void)end(); }
+
+void LiveVerdicts::decided(const Judgement& judgement, const Verdict& verdict) {
+  const std::lock_guard lock(mutex_);
+  if (verdicts_.empty()) untold_ = head_text(judgement, options_);
+  untold_ += verdict_text(judgement.history(), verdict, options_);
+  verdicts_.push_back({verdict.model, verdict.answer});
+  if (telling_) tell();
+}
+
+void LiveVerdicts::tell() {
+  if (untold_.empty()) return;
+  print_(std::exchange(untold_, {}));
+  told_ = verdicts_.size();
+}
+
+std::vector<Told> LiveVerdicts::end() {
+  watcher_.stop();
+  verdicts_.resize(told_);
+  return std::exchange(verdicts_, {});
+}
+
+}  // namespace clio

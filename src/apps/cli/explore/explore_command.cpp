@@ -1,0 +1,260 @@
+// clio explore: its options. The search is in explored.cpp, the words are in explore_report.cpp.
+//
+// Tested by tests/apps/cli/transcripts/explore.txt.
+
+#include "src/apps/cli/explore/explore_command.hpp"
+
+#include <algorithm>
+#include <map>
+#include <ostream>
+
+#include "base/text/shell_word.hpp"
+#include "checker/check.hpp"
+#include "src/apps/cli/explore/explore_report.hpp"
+#include "src/apps/cli/options/known_words.hpp"
+#include "src/apps/cli/options/options.hpp"
+#include "src/apps/cli/output/output_file.hpp"
+#include "src/apps/cli/output/progress_line.hpp"
+#include "src/simulator/runtime/stop_on_signal.hpp"
+#include "src/store/catalogue/catalogue.hpp"
+#include "src/store/hand/hand_run.hpp"
+#include "src/support/text/commas.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/support/text/words.hpp"
+#include "src/testing/record/by_hand.hpp"
+#include "src/testing/record/history_of_run.hpp"
+
+namespace clio {
+namespace {
+
+constexpr const char* kExploreFooter =
+    R"(Within the bounds, messages may be delayed, lost or duplicated any number of times (docs/store.md).
+
+Examples:
+  clio explore --protocol paxos --nodes 3                 verify Paxos with two proposers
+  clio explore --protocol paxos --approach accept-every   find a bug in a flawed protocol
+  clio explore --protocol quorum --operations W,RR --mutant no-read-write-back
+  clio explore --protocol async-primary-backup -o lost.json
+  clio record --scenario lost.json                        replay the failing schedule
+
+Exit status:
+  0  no schedule within the bounds fails
+  1  a schedule fails
+  2  bad usage
+  3  unknown, because a limit was reached or the search was interrupted
+  4  internal error)";
+
+constexpr std::size_t kExploredOperationsMax = 12;
+
+std::vector<std::string_view> explorable_protocols() {
+  std::vector<std::string_view> ids;
+  for (const store::Entry* protocol : store::protocols()) {
+    if (protocol->by_hand) ids.push_back(protocol->id);
+  }
+  return ids;
+}
+
+/// Whether an option changes anything for this protocol. One that does not is refused, so that nobody believes that it was tried.
+bool option_matters_to(const store::Entry& protocol, std::string_view name) {
+  if (name == "approach" || name == "back-off" || name == "proposers") return decides_once(protocol);
+  if (name == "read-quorum" || name == "write-quorum") return protocol.id == "quorum";
+  if (name == "wait-for") return protocol.synchronously == store::Synchronously::by_waiting;
+  if (name == "members-min" || name == "waits" || name == "isolations") return protocol.managed;
+  return true;
+}
+
+std::string usual_operations(const store::Entry& protocol) {
+  if (decides_once(protocol)) return "W,W";
+  return protocol.managed ? "WR,R" : "W,RR";
+}
+
+std::vector<std::vector<store::Operation>> operations_of_clients(const std::string& text, const store::Entry& protocol) {
+  const auto refuse = [&](const std::string& expected) { throw UsageError("--operations is \"" + text + "\"; expected " + expected); };
+  const store::Operation write = decides_once(protocol) ? store::Operation::cas : store::Operation::write;
+  std::vector<std::vector<store::Operation>> clients;
+  std::size_t count = 0;
+  for (const std::string& letters : split_at_commas(text)) {
+    if (letters.empty() || letters.find_first_not_of("WRwr") != std::string::npos)
+      refuse("the letters W and R for each client, with commas between clients, such as W,RR");
+    clients.emplace_back();
+    for (const char letter : letters) clients.back().push_back(letter == 'R' || letter == 'r' ? store::Operation::read : write);
+    count += letters.size();
+  }
+  if (clients.size() > store::kHandClientsMax) refuse("at most " + counted(store::kHandClientsMax, "client"));
+  if (count > kExploredOperationsMax) refuse("at most " + counted(kExploredOperationsMax, "operation"));
+  return clients;
+}
+
+/// Throws UsageError for a model that says nothing of the histories that these clients can have.
+void refuse_models_that_do_not_apply(const ExploreRequest& request) {
+  store::RunResult sample;
+  std::int64_t value = 0;
+  for (const std::vector<store::Operation>& operations : request.bounds.clients) {
+    for (const store::Operation operation : operations) {
+      store::Recorded& one = sample.operations.emplace_back();
+      one.command.operation = operation;
+      one.command.value = ++value;
+      one.call = 2 * value;
+      one.response = one.call + 1;
+      one.status = store::Completed::Status::ok;
+    }
+  }
+  const History history = history_of(sample, request.config, header_by_hand(request.config));
+  for (const Model* model : request.models) {
+    std::string why = not_applicable(history, *model);
+    if (*model == kEventual) why = "this model needs reads after the replicas have converged, and a schedule has no such reads";
+    if (*model == kBoundedStaleness) why = "this model needs timestamps, and the search does not model time";
+    if (!why.empty()) throw UsageError(std::string(model->id) + " cannot be explored: " + why + "; try -m linearizable or -m sequential");
+  }
+}
+
+class ExploreCommand final : public Command {
+ public:
+  explicit ExploreCommand(CLI::App& program)
+      : command_(*program.add_subcommand("explore", "Model-check a small run of the included store by trying all schedules")) {
+    add_settings();
+    command_.add_option("-m,--model", models_, "The models that the clients' history must satisfy, separated by commas")
+        ->type_name("MODEL")
+        ->capture_default_str();
+    command_.add_option("-o,--out", out_, "Write the failing schedule to this scenario file; - is standard output")->type_name("OUT");
+    command_.add_flag("--json", json_, "Print one line of JSON");
+    colour_.add(command_);
+    add_bounds();
+    limits_.add(command_);
+    command_.remove_option(command_.get_option("--jobs"));
+    command_.get_option("--timeout")->description("Stop the search after this time; the verdict is then unknown");
+    command_.get_option("--memory")->description("Stop the search if it needs more memory than this");
+    command_.footer(kExploreFooter);
+  }
+
+  ExitStatus run(Console& console) override {
+    const ExploreRequest request = asked();
+    if (json_ && out_ == "-") throw UsageError("--json and -o both write to standard output; the JSON already contains the scenario");
+    Outputs outputs(console, {});
+    OutputFile* const out = out_.empty() ? nullptr : &outputs.open({"-o", out_, Derived::scenario});
+    const Explored explored = search(request, console);
+    const bool writes = out != nullptr && explored.failure;
+    if (writes) {
+      out->stream() << scenario_json(explored.failure->scenario);
+      out->commit();
+    }
+    if (json_) {
+      console.out << exploration_json(request, explored) << '\n';
+    } else if (out_ == "-") {
+      console.err << exploration_text(request, explored, Palette());
+    } else {
+      console.out << exploration_text(request, explored, colour_.palette(console));
+      if (writes) console.out << "  or replay it with: clio record --scenario " << shell_quoted(out_) << '\n';
+      if (out != nullptr && !writes) console.out << "  " << out_ << " was not written, because no failing schedule was found.\n";
+    }
+    if (explored.failure) return ExitStatus::violated;
+    return explored.answer() == Answer::satisfied ? ExitStatus::holds : ExitStatus::undecided;
+  }
+
+ private:
+  static constexpr const char* kBounds = "Bounds";
+
+  void add_settings() {
+    for (const std::string_view name : kHandSettings) {
+      if (name != "clients") add_setting(command_, *setting_named(name), settings_[std::string(name)]);
+    }
+    command_.get_option("--protocol")
+        ->description("The protocol to explore")
+        ->type_name(joined(explorable_protocols(), "|"))
+        ->group("Options");
+    command_.get_option("--nodes")->group("Options");
+    command_.get_option("--reads")
+        ->default_str("'primary' if the protocol supports that policy, else 'quorum'")
+        ->group(std::string(setting_named("mutant")->group));
+  }
+
+  void add_bounds() {
+    CLI::Option* operations = command_
+                                  .add_option("--operations", operations_,
+                                              "The operations of each client, where W is a write or proposal and R is a read. Separate "
+                                              "clients with commas: W,RR means that one client writes and another reads twice")
+                                  ->type_name("LIST")
+                                  ->default_str("W,W for paxos; W,RR for quorum; else WR,R")
+                                  ->group(kBounds);
+    command_.add_option("--proposers", proposers_, "For paxos, the number of clients. Each proposes one value")
+        ->type_name("N")
+        ->check(CLI::Range(1, static_cast<int>(store::kHandClientsMax)).description(""))
+        ->default_str("2")
+        ->excludes(operations)
+        ->group(kBounds);
+    const auto add = [&](const char* name, std::size_t& bound, int least, int most, const char* about) {
+      command_.add_option(name, bound, about)
+          ->type_name("N")
+          ->check(CLI::Range(least, most).description(""))
+          ->capture_default_str()
+          ->group(kBounds);
+    };
+    add("--crashes", bounds_.crashes, 0, 9, "Maximum number of crashes; a crashed node may restart or stay down");
+    add("--timeouts", bounds_.timeouts, 0, 9, "Maximum number of timeouts in a schedule. A timeout that changes nothing is not counted");
+    command_.get_option("--timeouts")->default_str("0 for quorum; else " + std::to_string(bounds_.timeouts));
+    add("--waits", bounds_.waits, 0, 9,
+        "For protocols with a membership manager, how many times the manager's timeout may expire, which lets it detect and replace failed "
+        "nodes");
+    add("--isolations", bounds_.isolations, 0, 9,
+        "For protocols with a manager, how many times a running node may be disconnected from the manager");
+    add("--steps", bounds_.steps, 1, 250, "Maximum number of steps in a schedule");
+  }
+
+  [[nodiscard]] store::RunConfig asked_config() const {
+    const std::string& id = settings_.at("protocol");
+    const std::vector<std::string_view> known = explorable_protocols();
+    if (id.empty()) throw UsageError("--protocol is missing; expected " + listed(known, "or"));
+    const store::Entry* protocol = store::protocol_named(id);
+    if (protocol == nullptr) throw UsageError("--protocol is \"" + id + "\"; " + expected_word(id, known));
+    if (!protocol->by_hand) throw UsageError("the protocol " + id + " cannot be explored; choose " + listed(known, "or"));
+    for (const CLI::Option* option : command_.get_options()) {
+      if (option->count() > 0 && !option_matters_to(*protocol, option->get_single_name()))
+        throw UsageError(option->get_name() + " does not apply to " + id + "; omit it");
+    }
+    store::RunConfig config = default_config(*protocol);
+    if (std::count(protocol->reads.begin(), protocol->reads.end(), store::Reads::primary) > 0) config.reads = store::Reads::primary;
+    for (const auto& [name, value] : settings_) {
+      if (name != "protocol" && !value.empty()) set_asked(config, *setting_named(name), value);
+    }
+    if (const std::optional<std::string> wrong = contradiction_in(config)) throw UsageError(*wrong);
+    return for_run_by_hand(config);
+  }
+
+  [[nodiscard]] ExploreRequest asked() const {
+    ExploreRequest request{.config = asked_config(), .bounds = bounds_, .models = models_named({models_})};
+    const store::Entry& protocol = *request.config.protocol;
+    std::string operations = command_.count("--operations") > 0 ? operations_ : usual_operations(protocol);
+    if (proposers_ > 0) operations = joined(std::vector<std::string>(proposers_, "W"), ",");
+    request.bounds.clients = operations_of_clients(operations, protocol);
+    // A quorum's timers only send messages again, and the search duplicates every message anyway.
+    if (protocol.id == "quorum" && command_.count("--timeouts") == 0) request.bounds.timeouts = 0;
+    request.config.workload.sessions = request.bounds.clients.size();
+    if (const std::string wrong = store::HandRun::refusal(request.config); !wrong.empty()) throw UsageError(wrong);
+    refuse_models_that_do_not_apply(request);
+    return request;
+  }
+
+  [[nodiscard]] Explored search(const ExploreRequest& request, Console& console) const {
+    const StopOnSignal stop;
+    ProgressLine progress(console, 1);
+    Limits limits = limits_.limits();
+    limits.interrupted = &StopOnSignal::asked();
+    limits.progress = progress.engine();
+    return explore_schedules(request, limits);
+  }
+
+  CLI::App& command_;
+  std::map<std::string, std::string> settings_;
+  store::Bounds bounds_;
+  std::string operations_, models_ = "linearizable", out_;
+  std::size_t proposers_ = 0;
+  bool json_ = false;
+  LimitOptions limits_;
+  ColourOption colour_;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> add_explore(CLI::App& program) { return std::make_unique<ExploreCommand>(program); }
+
+}  // namespace clio

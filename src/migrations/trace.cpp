@@ -1,0 +1,26 @@
+// Tested by tests/compatibility/stored_files_test.py.
+#include "src/migrations/trace.hpp"
+
+#include <algorithm>
+
+namespace clio::migrations {
+
+std::string_view label_of_fault(std::string_view text) {
+  for (const std::string_view before : {" to ", " from ", " at "}) {
+    const std::string_view words = text.substr(0, text.find_last_not_of("0123456789") + 1);
+    if (words.size() < text.size() && words.ends_with(before)) text = words.substr(0, words.size() - before.size());
+  }
+  return text;
+}
+
+std::string label_of_message(const std::string& text) {
+  const std::size_t size_end = text.find(" byte");
+  return size_end != std::string::npos && text.find('{') > size_end ? text.substr(0, text.find(':')) : "";
+}
+
+bool finding_quotes(const std::string& finding, std::string_view line) {
+  constexpr std::size_t kComparedBytes = 40;
+  return finding.find(line.substr(line.size() - std::min(line.size(), kComparedBytes))) != std::string::npos;
+}
+
+}  // namespace clio::migrations

@@ -1,0 +1,139 @@
+// Tested by tests/testing/search/swarm_test.cpp.
+#include "src/simulator/scenario/swarm.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "checker/support/number_text.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
+#include "src/support/text/commas.hpp"
+#include "src/support/text/joined.hpp"
+
+namespace clio::run {
+namespace {
+
+constexpr Time kSlowestMin = 100, kScaleMin = kMillisecond, kScaleMax = 60 * kSecond;
+
+const Swarm::Kind* kind_named(const std::vector<Swarm::Kind>& kinds, std::string_view name) {
+  const auto found = std::find_if(kinds.begin(), kinds.end(), [&](const Swarm::Kind& kind) { return kind.name == name; });
+  return found == kinds.end() ? nullptr : &*found;
+}
+
+bool fixes_part_of_pace(const Swarm& swarm, Time Faults::*FaultType::Pace::*part) {
+  const auto is_fixed = [&](const FaultType& type) {
+    return std::any_of(type.members.begin(), type.members.end(), [&](const FaultMember& member) {
+      return member.field == decltype(member.field)(type.pace.*part) && swarm.fixed.contains(member.name);
+    });
+  };
+  return std::any_of(fault_table().begin(), fault_table().end(), is_fixed);
+}
+
+}  // namespace
+
+bool Swarm::has_fixed_pace() const { return fixes_part_of_pace(*this, &FaultType::Pace::every); }
+bool Swarm::has_fixed_length() const { return fixes_part_of_pace(*this, &FaultType::Pace::length); }
+
+bool Swarm::names(std::string_view name) const {
+  const std::vector<std::string> items = split_at_commas(list);
+  return allows(name) && std::find(items.begin(), items.end(), name) != items.end();
+}
+
+bool Swarm::names_timed_fault() const {
+  const auto is_named_and_timed = [&](const FaultType& type) {
+    const bool is_in_rounds = type.kind == Fault::Kind::crash || type.kind == Fault::Kind::pause || type.kind == Fault::Kind::partition;
+    return (type.pace.every != nullptr || type.chance.ratio != nullptr) && !is_in_rounds && names(type.name);
+  };
+  return !only_rounds && std::any_of(fault_table().begin(), fault_table().end(), is_named_and_timed);
+}
+
+std::vector<std::string> Swarm::fixed_items() const {
+  std::vector<std::string> items;
+  for (const auto& [name, value] : fixed) items.emplace_back(name).append("=").append(value);
+  return items;
+}
+
+const Swarm::Kind* Swarm::find(std::string_view name) const { return kind_named(kinds, name); }
+
+std::string Swarm::text() const {
+  const char* const rounds = !suits_rounds ? "" : *suits_rounds ? ",rounds=often" : ",rounds=rare";
+  const char* const leader = is_leaderless ? ",rounds=leaderless" : "";
+  return list + (scale == 0 ? "" : ",scale=" + std::to_string(scale)) + (scale_min == 0 ? "" : ",scale_min=" + std::to_string(scale_min)) +
+         (slowest == 0 ? "" : ",slowest=" + std::to_string(slowest)) + rounds + leader;
+}
+
+bool names_swarm(std::string_view list, bool or_rounds) {
+  const std::vector<std::string> items = split_at_commas(list);
+  return std::any_of(items.begin(), items.end(),
+                     [&](const std::string& item) { return item == "swarm" || (or_rounds && item == kRoundsName); });
+}
+
+bool is_word_of_swarm(std::string_view word) {
+  // A stored list may name the moments at which faults are aimed. They select nothing.
+  constexpr std::string_view kWords[] = {kRoundsName, "hold", "with-clients", "at-leader", "at-election", "at-sync", "at-log"};
+  return std::find(std::begin(kWords), std::end(kWords), word) != std::end(kWords);
+}
+
+Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<Swarm::Kind>& offered) {
+  Swarm swarm;
+  std::vector<std::string> said;
+  std::set<std::string> added, left_out;
+  for (std::string item : split_at_commas(list)) {
+    std::erase(item, ' ');
+    const std::size_t equals = item.find('=');
+    const std::string parameter = equals == std::string::npos ? "" : item.substr(0, equals), value = item.substr(equals + 1);
+    if (parameter == "scale" || parameter == "scale_min" || parameter == "slowest") {
+      const bool is_scale = parameter != "slowest";
+      Time& time = parameter == "scale" ? swarm.scale : is_scale ? swarm.scale_min : swarm.slowest;
+      if (read_number_text(value, time) && time >= (is_scale ? kScaleMin : kSlowestMin) && time <= kScaleMax) continue;
+      return Unexpected(("found \"" + item).append("\"; expected ").append(parameter) + "= with a time from " +
+                        (is_scale ? "1ms" : "100us") + " to 60s");
+    }
+    if (item == "rounds=leaderless") {
+      swarm.is_leaderless = true;
+      continue;
+    }
+    if (parameter == kRoundsName) {
+      if (item != "rounds=often" && item != "rounds=rare")
+        return Unexpected("found \"" + item + "\"; expected rounds=often, rounds=rare or rounds=leaderless");
+      if (kind_named(offered, kRoundsName) != nullptr) swarm.suits_rounds = item == "rounds=often";
+      continue;
+    }
+    said.push_back(item);
+    std::string name = item.substr(item.starts_with('-') ? 1 : 0);
+    if (kind_named(offered, name) == nullptr) name = in_table_words(name);  // a fault of the user's may be called kill
+    if (equals != std::string::npos) {
+      const std::string member = in_table_words(item);
+      swarm.fixed[member.substr(0, member.find('='))] = value;
+    } else if (kind_named(offered, name) != nullptr) {
+      (item.starts_with('-') ? left_out : added).insert(name);
+    } else if (item == kRoundsName) {
+      return Unexpected<std::string>("found \"rounds\", which works only with servers that run in the simulator; use \"swarm\" instead");
+    } else if (is_word_of_swarm(name)) {
+      continue;
+    } else if (item != "swarm" && faults_named(item + "=0.5")) {
+      return Unexpected("found \"" + item + "\"; expected " + item + "= with a fraction from 0 to 1");
+    } else if (item != "swarm") {
+      return Unexpected("found \"" + item + "\" in a swarm's fault list; expected one of " + joined(offered, ", ", &Swarm::Kind::name) +
+                        " (prefix a fault with - to exclude it), or a parameter with a value, such as down_max=1");
+    }
+  }
+  swarm.only_rounds = std::find(said.begin(), said.end(), "swarm") == said.end();
+  for (const Swarm::Kind& kind : offered) {
+    if (added.contains(kind.name) && left_out.contains(kind.name))
+      return Unexpected("found both \"" + kind.name + "\" and \"-" + kind.name + "\"; expected only one of them");
+    const bool comes_by_clock = (kind.by_name && kind.name != "threads") || kind.name == "clog" || kind.name == "loss";
+    if (swarm.only_rounds && comes_by_clock && added.contains(kind.name))
+      return Unexpected("found \"" + kind.name + "\", which cannot be combined with \"rounds\"; use the fault list \"swarm," + kind.name +
+                        "\" instead, which also injects faults outside rounds");
+    if ((!kind.by_name || added.contains(kind.name)) && !left_out.contains(kind.name)) swarm.kinds.push_back(kind);
+  }
+  swarm.list = joined(said, ",");
+  if (swarm.scale_min > swarm.scale) return Unexpected<std::string>("scale_min requires scale, and must not be greater than scale");
+  // Rounds cut the network, and at a pace of their own.
+  const bool suit = swarm.find("partition") != nullptr && !swarm.has_fixed_pace();
+  if (!suit && !added.contains(kRoundsName))
+    std::erase_if(swarm.kinds, [](const Swarm::Kind& kind) { return kind.name == kRoundsName && !kind.own; });
+  return swarm;
+}
+
+}  // namespace clio::run

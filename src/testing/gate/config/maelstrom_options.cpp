@@ -1,0 +1,117 @@
+// Tested by tests/testing/gate/maelstrom_test.cpp.
+#include "src/testing/gate/config/maelstrom_options.hpp"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <sstream>
+#include <utility>
+#include <vector>
+
+#include "src/support/json/members.hpp"
+#include "src/support/text/commas.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/testing/maelstrom/swarm.hpp"
+#include "src/testing/maelstrom/test.hpp"
+
+namespace clio::gate {
+namespace {
+
+/// With what the configuration has in their place.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kOptionsOfTheGate{{
+    {"--seed", "set \"seeds\""},
+    {"--test-count", "set \"seeds\""},
+    {"--scenario", "set \"seeds\""},
+    {"--runtime", "set the subject's \"runtime\""},
+    {"--shrink-limit", "set limits.shrink"},
+    {"--store", "use clio gate --out"},
+    {"--jobs", "use clio gate --jobs"},
+}};
+
+std::vector<std::string> words_between_spaces(const std::string& text) {
+  std::istringstream words(text);
+  return {std::istream_iterator<std::string>(words), {}};
+}
+
+/// In their long forms.
+std::vector<std::string> option_names(const std::string& text) {
+  std::vector<std::string> names;
+  for (const std::string& word : words_between_spaces(text)) {
+    if (word == "--") break;
+    if (word.starts_with("--")) names.push_back(word.substr(0, word.find('=')));
+    if (word == "-w") names.emplace_back("--workload");
+  }
+  return names;
+}
+
+void refuse_what_the_gate_sets(const MaelstromOptions& options) {
+  const std::vector<std::string> words = words_between_spaces(options.text);
+  const auto command = std::adjacent_find(words.begin(), words.end(), [](const std::string& program, const std::string& next) {
+    return program.ends_with("maelstrom") && next == "test";
+  });
+  if (!words.empty() && (words.front() == "test" || (!words.front().starts_with('-') && command != words.end())))
+    throw WrongMember{options.where + " begins with a command; expected only the options that follow \"maelstrom test\""};
+  for (const auto& [option, instead] : kOptionsOfTheGate) {
+    if (options.has(option))
+      throw WrongMember{options.where + " has " + std::string(option) + ", which the gate sets itself; remove it and " +
+                        std::string(instead)};
+  }
+}
+
+}  // namespace
+
+bool MaelstromOptions::has(std::string_view option) const {
+  const std::vector<std::string> names = option_names(text);
+  return std::find(names.begin(), names.end(), option) != names.end();
+}
+
+std::optional<std::string> MaelstromOptions::value(std::string_view option) const {
+  std::string unquoted = text;
+  std::erase_if(unquoted, [](char c) { return c == '"' || c == '\''; });
+  const std::vector<std::string> words = words_between_spaces(unquoted);
+  std::optional<std::string> found;
+  for (std::size_t i = 0; i < words.size() && words[i] != "--"; ++i) {
+    const std::string word = words[i] == "-w" ? "--workload" : words[i];
+    if (word == option && i + 1 < words.size()) found = words[i + 1];
+    if (word.starts_with(std::string(option) + "=")) found = word.substr(option.size() + 1);
+  }
+  return found;
+}
+
+std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const std::string& where) {
+  if (faults == "none") return {};
+  if (run::names_swarm(faults)) {
+    const Result<run::Swarm, std::string> swarm = maelstrom::swarm_of_nodes(faults);
+    if (!swarm) throw WrongMember{where + " is not valid for a maelstrom subject: " + swarm.error()};
+    return "--nemesis " + swarm->text();
+  }
+  const std::vector<std::string_view> known = maelstrom::nemesis_names();
+  std::vector<std::string> names = split_at_commas(faults == "all" ? joined(known, ",") : std::string(faults));
+  if (faults == "all" && runtime != RuntimeKind::sim) std::erase(names, "clock");
+  for (std::string& name : names) {
+    const std::optional<run::Fault::Kind> kind = maelstrom::nemesis_named(name);
+    if (!kind)
+      expected(where, faults, "none, all, swarm, or some of " + joined(known, ", ") + ", because a maelstrom subject uses this fault set");
+    name = maelstrom::nemesis_name(*kind);
+  }
+  return "--nemesis " + joined(names, ",");
+}
+
+std::string options_of_case(const MaelstromOptions& subject, const MaelstromOptions& workload, const std::string& nemesis) {
+  const std::vector<std::string> shared = words_between_spaces(workload.text);
+  if (std::find(shared.begin(), shared.end(), "--") != shared.end())
+    throw WrongMember{workload.where + " has arguments for the node program (after \"--\"); move them to " + subject.where};
+  refuse_what_the_gate_sets(subject);
+  refuse_what_the_gate_sets(workload);
+  for (const std::string& name : option_names(subject.text)) {
+    if (workload.has(name))
+      throw WrongMember{subject.where + " and " + workload.where + " both set " + name + "; set it in only one place"};
+  }
+  if (!subject.has("--bin") && !workload.has("--bin"))
+    throw WrongMember{subject.where + " has no --bin; expected the options of maelstrom test, such as \"-w echo --bin ./echo\""};
+  std::vector<std::string> parts{workload.text, nemesis, subject.text};  // the subject's may end with arguments for the node
+  std::erase(parts, "");
+  return joined(parts, " ");
+}
+
+}  // namespace clio::gate

@@ -1,0 +1,202 @@
+// Tested by tests/testing/gate/timeline_test.cpp.
+#include "src/testing/gate/reports/timeline.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "base/text/utf8.hpp"
+#include "checker/wording/words.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/support/text/regex.hpp"
+#include "src/support/text/words.hpp"
+
+namespace clio::gate {
+namespace {
+
+constexpr std::size_t kOperationsShown = 8, kFaultsShown = 6;
+
+struct TimelineRow {
+  run::Time begin = 0, end = 0;
+  std::string who, what = {}, place = {};
+};
+
+/// Values with blanks are always in quotes, so this changes only the checker's own words.
+std::string replaced_outside_quotes(std::string_view text, const Regex& pattern, const std::string& replacement) {
+  std::string result;
+  while (!text.empty()) {
+    const std::size_t open = std::min(text.find('"'), text.size());
+    std::size_t close = open + 1;
+    while (close < text.size() && text[close] != '"') close += text[close] == '\\' ? 2 : 1;
+    close = std::min(close + 1, text.size());
+    result += pattern.replaced_in(std::string(text.substr(0, open)), replacement);
+    result += text.substr(open, close - open);
+    text.remove_prefix(close);
+  }
+  return result;
+}
+
+/// " at n1". If several nodes have responded, the last one comes last.
+std::string serving_nodes(const Words& words, OpId op, const run::Contacts& contacts, const run::Roles& roles) {
+  const auto name = [&](run::Node node) { return node_name(node, roles); };
+  if (!words.node(op).empty() || contacts.asked.empty()) return words.at_node(op);
+  if (contacts.heard.empty()) return " to " + joined(contacts.asked, ", ", name);
+  const std::string earlier = joined(contacts.heard.without(contacts.last_heard), ", ", name);
+  return " at " + earlier + (earlier.empty() ? "" : ", ") + name(contacts.last_heard);
+}
+
+TimelineRow row_of(const History& history, const Words& words, OpId op, const Course& course, const std::string& file) {
+  const auto time = [&](Time at) { return run::microseconds_of(at, history.header().time_unit); };
+  const std::size_t first = index(history.first_of(history.transaction(op)));
+  const run::Contacts contacts = first < course.contacts.size() ? course.contacts[first] : run::Contacts();
+  const Status status = history.status(op);
+  return {.begin = time(history.call(op)),
+          .end = time(status == Status::unknown ? history.call(op) : history.response(op)),
+          .who = with_clients(words.process(op)) + serving_nodes(words, op, contacts, course.roles),
+          .what = status == Status::ok     ? words.did(op)
+                  : status == Status::fail ? "failed: " + words.did(op)
+                                           : "may have" + words.had_done(op).substr(std::string_view("had").size()),
+          .place = history.line(op) == 0 ? "" : file + ":" + std::to_string(history.line(op))};
+}
+
+std::string fault_text(const run::Fault& fault, const Course& course) {
+  if (fault.kind == run::Fault::Kind::round && fault.side.size() > 1)
+    return "round in which only " + joined(fault.side, ", ", [&](run::Node node) { return node_name(node, course.roles); }) + " can talk";
+  const bool loses_power = fault.kind == run::Fault::Kind::crash && !fault.kill && course.has_power_failures;
+  const std::string label = label_of(fault, course.roles);
+  return (loses_power ? run::as_power_failure(label) : label) + lost_messages_text(fault, course.roles);
+}
+
+/// All faults if there are few, or else those that overlap the operations, if these are few.
+void add_faults(std::vector<TimelineRow>& rows, const Course& course) {
+  std::vector<run::Fault> faults = course.faults;
+  std::erase_if(faults, [&](const run::Fault& fault) { return std::ranges::count(course.shown_by_messages, fault) > 0; });
+  if (faults.size() > kFaultsShown && !rows.empty()) {
+    const run::Time begin = std::ranges::min(rows, {}, &TimelineRow::begin).begin, end = std::ranges::max(rows, {}, &TimelineRow::end).end;
+    std::erase_if(faults, [&](const run::Fault& fault) { return fault.at > end || std::max(fault.at, fault.until) < begin; });
+  }
+  if (faults.size() > kFaultsShown) {
+    const run::Time first = std::ranges::min(faults, {}, &run::Fault::at).at;
+    if (!rows.empty())
+      rows.push_back({first, first, counted(faults.size(), "fault") + " occur in this interval, starting here; see the report"});
+    return;
+  }
+  for (const run::Fault& fault : faults) rows.push_back({fault.at, fault.is_instant() ? fault.at : fault.until, fault_text(fault, course)});
+}
+
+std::optional<MessageWindow> window_of(const run::Fault& fault) {
+  using How = StruckMessage::How;
+  if (!fault.is_message_fault() || fault.nodes.empty() || fault.side.empty()) return std::nullopt;
+  MessageWindow window{.from = static_cast<std::uint32_t>(index(fault.node())),
+                       .to = static_cast<std::uint32_t>(index(fault.receiver())),
+                       .at = fault.at,
+                       .until = fault.until,
+                       .is_of_arrival = fault.repeats_old_datagrams()};
+  if (fault.kind == run::Fault::Kind::duplication) window.how = How::repeated;
+  if (fault.kind == run::Fault::Kind::reordering) window.how = How::late;
+  return window;
+}
+
+std::string gist_of(std::string text) {
+  constexpr std::size_t kGistMax = 80;
+  std::ranges::replace_if(
+      text, [](unsigned char c) { return c < ' '; }, ' ');
+  return shortened(text.erase(text.find_last_not_of(' ') + 1), kGistMax);
+}
+
+}  // namespace
+
+std::vector<MessageWindow> message_windows(const run::Shrunk& shrunk, const run::Subject& subject) {
+  std::vector<MessageWindow> windows;
+  for (const run::Fault& fault : *shrunk.smallest.schedule) {
+    std::optional<MessageWindow> window = window_of(fault);
+    if (!window) continue;
+    window->is_needed = std::ranges::count(shrunk.needed, subject.fault_text(shrunk.smallest, fault)) > 0;
+    windows.push_back(*window);
+  }
+  return windows;
+}
+
+void add_messages(Course& course, const Trace& trace, const StruckMessages& struck) {
+  const auto time = [&](Time at) { return (at - trace.from) / trace.microsecond; };
+  std::set<std::size_t> logged;
+  for (const StruckMessage& one : struck.shown) {
+    const Trace::Message& message = trace.messages[one.message];
+    const bool is_lost = one.how == StruckMessage::How::lost;
+    const std::string sent = message.line == message.arrival_line
+                                 ? "sent before the run"
+                                 : "sent at " + decimals(static_cast<double>(time(message.sent)) / run::kSecond, 3) + " s";
+    const std::string fate = is_lost ? "is lost" : one.how == StruckMessage::How::late ? sent + ", arrives late" : sent + ", arrives again";
+    const std::string& body = trace.bodies[message.body];
+    const std::string content = body.empty() || message.is_binary ? trace.texts[message.text] : body;
+    course.messages.push_back({time(is_lost ? message.sent : message.arrived),
+                               "message from " + trace.nodes[message.from] + " to " + trace.nodes[message.to] + (is_lost ? " " : ", ") +
+                                   fate + (one.is_needed ? " (the run passes without this)" : "") + ": " + gist_of(content)});
+    if (!one.next_log || !logged.insert(*one.next_log).second) continue;
+    const Trace::Note& note = trace.notes[*one.next_log];
+    course.messages.push_back({time(note.at), trace.nodes[note.node] + " logs: " + gist_of(trace.texts[note.text])});
+  }
+  course.other_messages = struck.others;
+  for (const run::Fault& fault : course.faults) {
+    const std::optional<MessageWindow> window = window_of(fault);
+    if (window && std::ranges::any_of(struck.shown, [&](const StruckMessage& one) { return is_hit_by(*window, trace, one); }))
+      course.shown_by_messages.push_back(fault);
+  }
+}
+
+void add_losses(Course& course, const Trace& trace, Time until) {
+  constexpr std::size_t kLossesShown = 3;
+  for (const Trace::Note& note : trace.notes) {
+    const std::string& lost = trace.texts[note.text];
+    if (trace.texts[note.what] != "power-failed" || lost.empty() || note.at > until) continue;
+    course.losses.push_back(
+        {(note.at - trace.from) / trace.microsecond, trace.nodes[note.node] + " loses data that it had not synced: " + gist_of(lost)});
+    if (course.losses.size() == kLossesShown) return;
+  }
+}
+
+std::vector<std::string> timeline_of(const History& history, std::span<const OpId> operations, const Course& course,
+                                     const std::string& file) {
+  if (!history.timed() || !history.header().time_unit.exponent || operations.size() > kOperationsShown) return {};
+  const Words words = Words(history, operations).with_keys();
+  std::vector<TimelineRow> rows;
+  std::set<run::Time> moments, milliseconds;
+  std::array<std::size_t, 2> widths{};
+  for (const OpId op : operations) {
+    const TimelineRow& row = rows.emplace_back(row_of(history, words, op, course, file));
+    moments.insert({row.begin, row.end});
+    milliseconds.insert({(row.begin + 500) / 1000, (row.end + 500) / 1000});
+    widths = {std::max(widths[0], columns(row.who)), std::max(widths[1], columns(row.what))};
+  }
+  add_faults(rows, course);
+  for (const MessageNote& note : course.messages) rows.push_back({note.at, note.at, note.text});
+  for (const MessageNote& note : course.losses) rows.push_back({note.at, note.at, note.text});
+  std::ranges::stable_sort(rows, {}, &TimelineRow::begin);
+
+  const int digits = moments.size() == milliseconds.size() ? 3 : 6;  // the order of the operations must show
+  const auto seconds = [&](run::Time time) { return decimals(static_cast<double>(time) / run::kSecond, digits); };
+  const std::size_t width = rows.empty() ? 0 : seconds(std::ranges::max(rows, {}, &TimelineRow::end).end).size();
+  const auto aligned = [&](run::Time time) { return std::string(width - std::min(width, seconds(time).size()), ' ') + seconds(time); };
+  std::vector<std::string> lines;
+  for (const TimelineRow& row : rows) {
+    std::string line = padded(aligned(row.begin) + (row.end == row.begin ? "" : " to " + aligned(row.end)) + " s", 2 * width + 8);
+    line += padded(row.who, widths[0] + 2) + padded(row.what, widths[1] + 2) + row.place;
+    lines.push_back(line.erase(line.find_last_not_of(' ') + 1));
+  }
+  if (!course.messages.empty() && course.other_messages > 0)
+    lines.push_back("(the report page has " + std::to_string(course.other_messages) + " more lost, repeated or late message" +
+                    (course.other_messages == 1 ? ")" : "s)"));
+  return lines;
+}
+
+std::string with_clients(std::string_view explanation) {
+  static const Regex kLower(R"(\bprocess (?=-?\d))"), kUpper(R"(\bProcess (?=-?\d))");
+  return replaced_outside_quotes(replaced_outside_quotes(explanation, kLower, "client "), kUpper, "Client ");
+}
+
+std::string with_file(std::string_view explanation, const std::string& file) {
+  static const Regex kLine(R"( \(line (\d+)\))");
+  return replaced_outside_quotes(explanation, kLine, file.empty() ? "" : " (" + file + ":$1)");
+}
+
+}  // namespace clio::gate

@@ -1,0 +1,8 @@
+#!/bin/sh
+# invariant / w / f, seed 1: monotonic-writes is violated.
+# Set CLIO to use a different clio, and CLIO_PROJECT to use a different working directory.
+clio=${CLIO:-/nonexistent/clio}
+here=$(dirname -- "$0")
+command -v "$clio" >/dev/null || { echo "$clio was not found; set CLIO to the path of clio" >&2; exit 2; }
+[ "$1" = smallest ] && exec "$clio" replay -- "$here" smallest
+exec "$clio" replay -- "$here"
