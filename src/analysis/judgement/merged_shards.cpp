@@ -152,8 +152,9 @@ void add_totals(const std::vector<Share>& shares, std::size_t place, MergedShard
 }
 
 MergedShards::Verdict worst_verdict(const std::vector<Share>& shares, std::size_t place) {
-  const Share& worst =
-      *std::ranges::max_element(shares, {}, [&](const Share& share) { return rank_of(share.json.at("results").at(place)); });
+  const Share& worst = *std::max_element(shares.begin(), shares.end(), [&](const Share& a, const Share& b) {
+    return rank_of(a.json.at("results").at(place)) < rank_of(b.json.at("results").at(place));
+  });
   const OrderedJson& result = worst.json.at("results").at(place);
   MergedShards::Verdict verdict{kAnswers.at(rank_of(result)), "", result};
   if (verdict.answer != Answer::satisfied) verdict.json["shard"] = verdict.shard = text_of(worst.shard);

@@ -78,7 +78,7 @@ bool claims_lead(std::string_view line) {
                                          "gained leadership",
                                          "assuming leadership"};
   std::string lower = in_lower_case(line);
-  std::ranges::replace(lower, '_', ' ');  // as in event=became_leader
+  std::replace(lower.begin(), lower.end(), '_', ' ');  // as in event=became_leader
   // A follower that reports the event says who the leader is, or calls it the new one.
   constexpr std::string_view kEvent[] = {"leader elected"};
   const std::optional<std::string_view> before = text_before(kEvent, lower);

@@ -16,7 +16,9 @@ bool is_routine_request_header(std::string_view name) {
                                      "connection", "content-encoding", "content-length",  "content-type",    "expect",
                                      "host",       "pragma",           "user-agent"};
   const auto is_same_letter = [](unsigned char written, unsigned char known) { return std::tolower(written) == known; };
-  return std::ranges::any_of(kNames, [&](std::string_view known) { return std::ranges::equal(name, known, is_same_letter); });
+  return std::any_of(std::begin(kNames), std::end(kNames), [&](std::string_view known) {
+    return std::equal(name.begin(), name.end(), known.begin(), known.end(), is_same_letter);
+  });
 }
 
 }  // namespace
@@ -25,7 +27,8 @@ std::map<std::string, std::optional<std::string>> variables_in(std::string_view 
   std::map<std::string, std::optional<std::string>> variables;
   for (std::size_t at = text.find(kVariablePlaceholder); at != std::string_view::npos; at = text.find(kVariablePlaceholder)) {
     text.remove_prefix(at + kVariablePlaceholder.size());
-    const std::string name(text.begin(), std::ranges::find_if(text, [](unsigned char c) { return std::isalnum(c) == 0 && c != '_'; }));
+    const std::string name(text.begin(),
+                           std::find_if(text.begin(), text.end(), [](unsigned char c) { return std::isalnum(c) == 0 && c != '_'; }));
     if (name.empty() || !text.substr(name.size()).starts_with('}')) continue;
     const char* const value = std::getenv(name.c_str());
     variables[name] = value == nullptr ? std::nullopt : std::optional<std::string>(value);

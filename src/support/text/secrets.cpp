@@ -9,6 +9,7 @@
 #include <cctype>
 #include <charconv>
 #include <fstream>
+#include <functional>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -124,7 +125,8 @@ class SecretFinder {
       const std::string& text = word.text;
       in_headers = (in_headers || before == "headers") && is_header(text);
       const bool is_curl_header = before == "-H" || (before.starts_with('-') && before.ends_with("-header"));
-      if (in_headers || (is_curl_header && std::ranges::none_of(word.letters, &ShellLetter::expands))) search_header(word);
+      if (in_headers || (is_curl_header && std::none_of(word.letters.begin(), word.letters.end(), std::mem_fn(&ShellLetter::expands))))
+        search_header(word);
       const bool after_option = before.starts_with('-') && std::all_of(before.begin(), before.end(), is_in_setting_name);
       if (after_option && !text.starts_with("--") && (names_a_secret(before) || (redis_cli && before == "-a"))) hide(word, 0, text.size());
       if (curl && (before == "-b" || before == "--cookie") && text.find('=') != std::string::npos)
@@ -247,8 +249,9 @@ Secrets::Secrets(std::string_view command) {
 }
 
 void Secrets::insert(const std::string& value) {
-  if (std::ranges::count(values_, value) > 0) return;
-  values_.insert(std::ranges::find_if(values_, [&](const std::string& other) { return other.size() < value.size(); }), value);
+  if (std::count(values_.begin(), values_.end(), value) > 0) return;
+  values_.insert(std::find_if(values_.begin(), values_.end(), [&](const std::string& other) { return other.size() < value.size(); }),
+                 value);
 }
 
 void Secrets::add(const Secrets& other) {
