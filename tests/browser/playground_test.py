@@ -47,9 +47,9 @@ DETOURS = {
 }
 
 
-def judged(path):
+def judged(path, *options):
     """The program's verdicts of a file: {model: verdict}."""
-    done = subprocess.run([CLIO, "check", "--json", path], capture_output=True, text=True)
+    done = subprocess.run([CLIO, "check", "--json", *options, path], capture_output=True, text=True)
     return {result["model"]: result["verdict"] for result in json.loads(done.stdout)["results"]}
 
 

@@ -97,7 +97,7 @@ class StoreTest(playground.PlaygroundTest):
         self.assertTrue(recorded)
         self.assertEqual(shown, [{**row, "process": f"c{row['process']}"} for row in recorded])
         self.assertEqual(self.value("play.store.page.history.size"), len(recorded))
-        self.assertEqual(self.verdicts(), playground.judged(self.path("run.jsonl")))
+        self.assertEqual(self.verdicts(), playground.judged(self.path("run.jsonl"), "--allow-untested"))  # a run may have no read yet
 
 
 class StoreExercisesTest(StoreTest):
