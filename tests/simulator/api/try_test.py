@@ -16,14 +16,14 @@ LINES = ["--api", "lines", "--write", "put {key} {value}", "--read", "get {key}"
 CAS = ["--cas", "POST /cas?key={key}&old={expected}&value={value}"]
 
 # For each API that can be learnt, a response that must get no meaning.
-LEARNABLE = {"code": '"code":3', "echo": "ask the primary", "not-leader": "not leader", "header-404": "X-Primary", "electing": "electing",
+LEARNABLE = {"code": '"code":3', "echo": "ask the primary", "not-leader": "not leader", "header-404": "X-Primary",
              "base64": "unavailable", "term": "unavailable", "queued": "queued", "applied-503": "503",
-             "redirect": "307", "cas": "false", "multi-lines": "aborted"}
+             "redirect": "307", "cas": "false", "multi-lines": "aborted", "late-lines": "trouble"}
 # What Clio must name, and what then makes the test pass.
 OVERRIDES = {"bare-404": "--no-missing", "unframed": "--no-missing", "relayed": "--unknown '200 noted'",
              "flagged": """--unknown '200 {"fresh":false,"value":"{value}"}'""", "reign": "--varies reign", "copies": "--varies copies",
-             "busy": "--unknown '404 busy'", "number": """--unknown '200 {"value":-1}'""", "late-lines": "--unknown trouble"}
-UNDER_FAULTS = {"reign", "copies", "number", "late-lines"}
+             "busy": "--unknown '404 busy'", "number": """--unknown '200 {"value":-1}'""", "electing": "--unknown '200 electing'"}
+UNDER_FAULTS = {"reign", "copies", "number", "electing"}
 # The response that the failure must quote.
 UNLEARNABLE = {"twin-404": "'404' means that the key is missing", "error-lines": "'error' means that the key is missing",
                "ticket": """'200 {"ticket":{number}}' acknowledges a write"""}
@@ -180,6 +180,12 @@ class EveryApi(TryTest):
         self.assertEqual(len(gates), 3)
         for gate in gates:
             with self.subTest(gate.stem):
+                if gate.stem == "number":  # -1 might mean that a value is lost, so this gate needs the changelog's upgrade step
+                    self.assertIn("matches no rule", self.run_command(3, CLIO, "gate", gate, "--jobs", "1", "--only", "store / faults"))
+                    upgraded = json.loads(gate.read_text())
+                    upgraded["subjects"][0]["api"]["unknown"] = ['200 {"value":-1}']
+                    gate = self.folder / "upgraded.json"
+                    gate.write_text(json.dumps(upgraded))
                 self.run_command(0, CLIO, "gate", gate, "--jobs", "1", "--only", "store / faults")
 
     def test_a_failure_quotes_the_response_that_cannot_be_learnt(self):
