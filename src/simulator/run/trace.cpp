@@ -5,7 +5,7 @@
 #include <cstdio>
 
 #include "base/text/utf8.hpp"
-#include "checker/history/value.hpp"
+#include "checker/support/unprintable.hpp"
 #include "src/support/text/joined.hpp"
 
 namespace clio::run {
@@ -86,8 +86,15 @@ std::string_view name_of(TraceEvent::What what) {
   return "";
 }
 
+// JSON libraries write \n for \u000a. A replay compares a stored trace byte for byte, so the spelling must not change.
 std::string json_string(std::string_view text) {
-  return Value(std::string(text)).to_json();
+  std::string out = "\"";
+  for (const char c : text) {
+    if (c == '"' || c == '\\') (out += '\\') += c;
+    else if (static_cast<unsigned char>(c) < 0x20) append_escape(out, static_cast<char32_t>(c));
+    else out += c;
+  }
+  return out += '"';
 }
 
 std::string json_of(const TraceEvent& event) {

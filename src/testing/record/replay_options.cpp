@@ -62,15 +62,21 @@ std::string options_of(const TestDescription& test, run::Scenario usual, const s
   const auto add = [&text](std::string_view name, const std::string& value) {
     text += (text.empty() ? "--" : " --") + std::string(name) + " " + shell_quoted(value);
   };
-  for (const TestField& field : test_fields()) {
-    for (const TestField::Texts& arguments : field.arguments(values)) {
-      text += (text.empty() ? "" : " ") + field.option();
-      for (const std::string& argument : arguments) text += " " + shell_quoted(argument);
+  const auto add_fields = [&](std::span<const TestField> fields) {
+    for (const TestField& field : fields) {
+      for (const TestField::Texts& arguments : field.arguments(values)) {
+        text += (text.empty() ? "" : " ") + field.option();
+        for (const std::string& argument : arguments) text += " " + shell_quoted(argument);
+      }
     }
-  }
+  };
+  // A history's header contains this text, and a replay compares it byte for byte, so the order must not change.
+  const auto first_check = std::ranges::find(test_fields(), kChecksGroup, &TestField::group);
+  add_fields({test_fields().begin(), first_check});
   if (test.is(kKnownSystem)) text += " --launch";
   if (test.judges_servers()) add("runtime", test.simulated() ? "sim" : "tcp");
   if (!scenario_file.empty()) add("scenario", scenario_file);
+  add_fields({first_check, test_fields().end()});
 
   for (const Setting& setting : settings()) {
     const std::string_view name = setting.name;
