@@ -158,7 +158,7 @@ On the manual's web site, the links to exercises and runs open the playground. E
 
 A write depends on everything that its client had written or read before. If write B depends on write A, every client must see A before B. In a forum, an answer never appears before its question. Clients may see independent writes in any order. A store can guarantee this without making any write wait for another replica.
 
-Try [exercise 4](playground.md "#/exercise/4") and [exercise 5](playground.md "#/exercise/5").
+Try [exercise 4](playground.md "#/exercise/4") and [exercise 5](playground.md "#/exercise/5"). You can also [run a causal store step by step](playground.md "#/store/causal"), or let [`clio explore`](store.md#explore-the-causal-protocol) find a shortest schedule that exposes a bug.
 EOF
   show causal_positive_1 causal_positive_2 causal_negative_1 causal_negative_2 causal_converges causal_never_delivered
   cat <<'EOF'

@@ -153,6 +153,14 @@ class StoreRunsTest(StoreTest):
         self.open(address)
         self.assertEqual([self.scene(), self.position()], [scene, "step 2 of 3"])
 
+    def test_a_causal_run_has_two_keys_and_opens_on_its_model(self):
+        self.open("#/store/causal,nodes=3,clients=3,mutant=dropped-dependency-check")
+        self.assertIn("write 1 to k1 at", self.text(".client"))
+        self.take("write c0 n0 1", "deliver writes n0 n1", "read c1 n1", "write c1 n1 2 k1", "deliver writes n1 n2", "read c2 n2 k1", "read c2 n2")
+        self.assertIsNone(self.text("[data-take='read c2 n0']"))
+        self.assertIn("causal-convergent is violated", self.text(".violation h3"))
+        self.assertEqual(self.browser.messages(), [])
+
     def test_a_step_in_the_middle_replaces_the_rest(self):
         self.open(PAXOS)
         self.take("propose c0 n0 1")

@@ -24,6 +24,7 @@ struct Subject {
   const char* clients;  // as --operations
   const char* mutant = "";
   Approach approach = Approach::paxos;
+  std::optional<Reads> reads = {};
 };
 
 Bounds bounds_of(const Subject& subject, std::size_t crashes, std::size_t timeouts) {
@@ -31,8 +32,10 @@ Bounds bounds_of(const Subject& subject, std::size_t crashes, std::size_t timeou
   for (const char letter : std::string_view(subject.clients)) {
     if (letter == ',')
       bounds.clients.emplace_back();
+    else if (letter == '0' || letter == '1')
+      bounds.clients.back().back().key = letter == '0' ? 0 : 1;
     else
-      bounds.clients.back().push_back(letter == 'R' ? Operation::read : Operation::write);
+      bounds.clients.back().push_back({.operation = letter == 'R' ? Operation::read : Operation::write});
   }
   return bounds;
 }
@@ -42,20 +45,21 @@ RunConfig config_of(const Subject& subject) {
   config.protocol = protocol_named(subject.protocol);
   config.options.mutant = subject.mutant;
   config.options.approach = subject.approach;
-  config.reads = config.protocol->managed ? Reads::primary : Reads::quorum;
-  config.workload.keys = 1;
+  config.reads = subject.reads.value_or(config.protocol->managed ? Reads::primary : config.protocol->reads.front());
+  config.workload.keys = hand_keys(*config.protocol);
   config.workload.sessions = bounds_of(subject, 0, 0).clients.size();
   return config;
 }
 
-bool is_linearizable(const RunResult& run, const RunConfig& config) {
-  return check(history_of(run, config, header_of(config)), kLinearizable).answer == clio::Answer::satisfied;
+bool is_consistent(const RunResult& run, const RunConfig& config) {
+  const Model& model = config.protocol->id == "causal" ? kCausalConvergent : kLinearizable;
+  return check(history_of(run, config, header_of(config)), model).answer == clio::Answer::satisfied;
 }
 
 Exploration explored(const Subject& subject, const Bounds& bounds) {
   const RunConfig config = config_of(subject);
   return explore(
-      config, bounds, [&](const RunResult& run) { return is_linearizable(run, config); }, [](const Exploration&) { return true; });
+      config, bounds, [&](const RunResult& run) { return is_consistent(run, config); }, [](const Exploration&) { return true; });
 }
 
 /// Whether the schedule fails when it is played.
@@ -66,7 +70,7 @@ bool fails_by_hand(const Subject& subject, const Exploration& found) {
     EXPECT_EQ(run.take(step), "");
   }
   if (found.end == End::stuck) return !run.stuck().empty();
-  return found.end == End::disagreed ? !run.result().broken.empty() : !is_linearizable(run.result(), run.config());
+  return found.end == End::disagreed ? !run.result().broken.empty() : !is_consistent(run.result(), run.config());
 }
 
 /// A step that the bounds allow, drawn by chance. Equal clients begin in order, as in the search.
@@ -89,9 +93,10 @@ std::optional<Step> step_within(const HandRun& run, const Bounds& bounds, Random
       case Step::What::write:
       case Step::What::propose: {
         const std::size_t client = index(step.client), place = run.clients().token(step.client).request;
-        const std::vector<Operation>& mine = bounds.clients[client];
+        const std::vector<Access>& mine = bounds.clients[client];
         const bool early = client > 0 && mine == bounds.clients[client - 1] && run.clients().token(session_at(client - 1)).request == 0;
-        weight = !early && place < mine.size() && (mine[place] == Operation::read) == (step.what == Step::What::read) ? 2 : 0;
+        const Access access{step.what == Step::What::read ? Operation::read : Operation::write, step.key};
+        weight = !early && place < mine.size() && mine[place] == access ? 2 : 0;
         if (step.what != Step::What::read) step.value = static_cast<std::int64_t>(client) + 1;  // each client here writes once at most
         break;
       }
@@ -127,7 +132,9 @@ std::string fingerprint_with_clocks(const Cluster& cluster, NodeSet nodes) {
   return bytes;
 }
 
-constexpr std::array<Subject, 5> kSubjects{{{"paxos", "W,W"},
+constexpr std::array<Subject, 7> kSubjects{{{"causal", "W0R1,W1R0"},
+                                            {"causal", "W1R1,R1", "", Approach::paxos, Reads::any},
+                                            {"paxos", "W,W"},
                                             {"paxos", "W,R", "", Approach::accept_every},
                                             {"quorum", "W,R"},
                                             {"primary-backup", "W,R"},
@@ -227,6 +234,46 @@ TEST(Explore, FindsDeliberateBugs) {
     EXPECT_TRUE(found.end == End::violated || found.end == End::disagreed) << subject.mutant;
     EXPECT_TRUE(fails_by_hand(subject, found)) << subject.mutant;
   }
+}
+
+TEST(Explore, FindsAShortestScheduleForEachCausalBugThatAHistoryCanShow) {
+  struct Case {
+    Subject subject;
+    std::size_t crashes, steps;
+  };
+  for (auto [subject, crashes, steps] : std::vector<Case>{{{"causal", "W0,R0W1,R1R0", "dropped-dependency-check"}, 0, 7},
+                                                          {{"causal", "WR", "clock-not-carried", Approach::paxos, Reads::any}, 0, 2},
+                                                          {{"causal", "WR,WR", "last-writer-by-arrival"}, 0, 6},
+                                                          {{"causal", "WR", "lies-about-completion"}, 0, 2},
+                                                          {{"causal", "W0R0,W1", "not-durable"}, 1, 5}}) {
+    Bounds bounds = bounds_of(subject, crashes, 0);
+    bounds.ordering = Ordering::session;
+    const Exploration found = explored(subject, bounds);
+    EXPECT_EQ(found.end, End::violated) << subject.mutant;
+    EXPECT_EQ(found.steps.size(), steps) << subject.mutant;
+    EXPECT_TRUE(fails_by_hand(subject, found)) << subject.mutant;
+    subject.mutant = "";
+    EXPECT_EQ(explored(subject, bounds).end, End::confirmed) << subject.clients;
+  }
+}
+
+TEST(Explore, WithoutRealTimeSeesTheSameResponsesInFewerStates) {
+  const Subject subject{"causal", "W0R1,W1R0"};
+  std::map<Ordering, std::set<std::set<std::string>>> responses;
+  std::map<Ordering, std::uint64_t> states;
+  for (const Ordering ordering : {Ordering::real_time, Ordering::session}) {
+    Bounds bounds = bounds_of(subject, 1, 0);
+    bounds.ordering = ordering;
+    const auto collect = [&](const RunResult& run) {
+      std::set<std::string> outline;
+      for (const Recorded& one : run.operations) outline.insert(bytes_of(one.session, one.command, one.status, one.value));
+      responses[ordering].insert(outline);
+      return true;
+    };
+    states[ordering] = explore(config_of(subject), bounds, collect, [](const Exploration&) { return true; }).states;
+  }
+  EXPECT_EQ(responses[Ordering::session], responses[Ordering::real_time]);
+  EXPECT_LT(states[Ordering::session], states[Ordering::real_time]);
 }
 
 TEST(Explore, TheLossOfAWriteIsShortest) {

@@ -59,6 +59,20 @@ TEST(ScenarioSteps, ThatAreImpossibleAreNamedWithTheReason) {
             R"(steps[2] is "deliver prepare n0 n1", but no "prepare" message from n0 to n1 is in flight)");
 }
 
+TEST(ScenarioSteps, UseOnlyTheKeysOfTheirProtocol) {
+  EXPECT_EQ(fault_of_steps(R"("protocol": "causal")", R"(["write c0 n0 7 k1", "read c0 n0 k0", "read c0 n0 k2"])"),
+            R"(steps[2] is "read c0 n0 k2", but there is no k2; the last key is k1)");
+  EXPECT_EQ(fault_of_steps(kPaxosByHand, R"(["read c0 n0 k1"])"), R"(steps[0] is "read c0 n0 k1", but there is no k1; the last key is k0)");
+}
+
+TEST(ScenarioSteps, KeepOnlyStickyCausalClientsAtOneNode) {
+  const std::string moves = R"(["write c0 n0 7", "read c0 n1"])";
+  EXPECT_EQ(fault_of_steps(R"("protocol": "causal")", moves),
+            R"(steps[1] is "read c0 n1", but c0 stays at n0; set "reads" to "any" to let clients move)");
+  EXPECT_EQ(fault_of_steps(R"("protocol": "causal", "reads": "any")", moves), "no fault");
+  EXPECT_EQ(fault_of_steps(R"("protocol": "async-primary-backup", "reads": "sticky")", moves), "no fault");
+}
+
 TEST(ScenarioSteps, ThatAreNoStepsGetTheForms) {
   const std::string forms = "; expected a step such as " + std::string(store::kStepForms);
   EXPECT_EQ(fault_of_steps(kPaxosByHand, R"(["crash n0", "explode n1"])"), R"(steps[1] is "explode n1")" + forms);
@@ -80,7 +94,7 @@ TEST(ScenarioSteps, ExcludeWhatBelongsToTimedRuns) {
 }
 
 TEST(ScenarioSteps, NeedASmallRunOfAProtocolThatRunsByHand) {
-  EXPECT_TRUE(fault_of_steps(R"("protocol": "causal")", "[]").starts_with("settings: causal cannot run step by step"));
+  EXPECT_TRUE(fault_of_steps(R"("protocol": "multi-paxos")", "[]").starts_with("settings: multi-paxos cannot run step by step"));
   EXPECT_EQ(fault_of_steps(R"("protocol": "paxos", "nodes": 8)", "[]"),
             "settings: a step-by-step run supports at most 7 nodes, but this run has 8");
   EXPECT_EQ(read_scenario_of_servers(R"({"steps": []})", RuntimeKind::sim).error(),

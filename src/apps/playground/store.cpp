@@ -27,7 +27,8 @@ void offer_steps(const store::HandRun& run, Scene& scene) {
       case StepKind::write:
       case StepKind::propose:
       case StepKind::read: {
-        Scene::Steps& at_replicas = scene.clients[store::index(step.client)].steps[word];
+        const std::string key = run.config().workload.keys == 1 ? "" : " k" + std::to_string(step.key);
+        Scene::Steps& at_replicas = scene.clients[store::index(step.client)].steps[word + key];
         if (at_replicas.is_null()) at_replicas = Scene::Steps(run.cluster().replicas(), nullptr);
         at_replicas[store::index(step.node)] = text;
         break;

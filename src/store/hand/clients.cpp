@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "src/store/protocols/causal.hpp"
 #include "src/store/protocols/fingerprint.hpp"
 #include "src/store/protocols/paxos.hpp"
 
@@ -9,13 +10,21 @@ namespace clio::store {
 
 Step::What storing_step(const Entry& protocol) { return &protocol == &paxos_entry() ? Step::What::propose : Step::What::write; }
 
+Key hand_keys(const Entry& protocol) { return &protocol == &causal_entry() ? 2 : 1; }
+
+bool clients_stay(const RunConfig& config) { return config.protocol->any_writer && config.reads == Reads::sticky; }
+
+HandClients::HandClients(const RunConfig& config) : clients_(config.workload.sessions), reads_(config.reads), stay_(clients_stay(config)) {}
+
 ClientRequest HandClients::begin(const Step& step, Time now) {
   Command command;
   if (step.what != Step::What::read)
     command = {.operation = step.what == Step::What::write ? Operation::write : Operation::cas, .value = step.value};
+  command.key = step.key;
   Client& client = clients_[index(step.client)];
   client.operation = operations_.size();
   client.at = step.node;
+  if (stay_) client.home = step.node;
   ++client.requests;
   operations_.push_back({.session = step.client, .command = command, .call = now});
   return {.token = token(step.client), .command = command, .reads = reads_, .context = client.context};
@@ -50,18 +59,20 @@ std::vector<Session> HandClients::waiting_at(Node node) const {
   return sessions;
 }
 
-std::string HandClients::fingerprint() const {
+std::string HandClients::fingerprint(Ordering ordering) const {
   std::string bytes;
   for (std::size_t i = 0; i < clients_.size(); ++i) {
     const Client& client = clients_[i];
-    bytes += bytes_of(client.requests, client.operation ? client.at : kNobody, client.context);
+    bytes += bytes_of(client.requests, client.operation ? client.at : kNobody, client.home.value_or(kNobody), client.context);
     for (const Recorded& one : operations_) {
       if (index(one.session) != i) continue;
+      bytes += bytes_of(one.command, one.status, one.success, one.value);
+      if (ordering == Ordering::session) continue;
       std::vector<std::size_t> ended_before(clients_.size());
       for (const Recorded& other : operations_) {
         if (other.status != Completed::Status::unknown && other.response < one.call) ++ended_before[index(other.session)];
       }
-      bytes += bytes_of(one.command, one.status, one.success, one.value, ended_before);
+      bytes += bytes_of(ended_before);
     }
   }
   return bytes;

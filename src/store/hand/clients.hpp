@@ -11,10 +11,16 @@
 
 namespace clio::store {
 
+/// What distinguishes two histories in which each client has sent the same requests and received the same responses.
+enum class Ordering : std::uint8_t {
+  real_time,  ///< which operations had ended when each operation began
+  session     ///< nothing; this suffices for models that ignore real time
+};
+
 /// The clients of a step-by-step run, and their operations. A client sends each request to one node and never retries it.
 class HandClients {
  public:
-  HandClients(std::size_t count, Reads reads) : clients_(count), reads_(reads) {}
+  explicit HandClients(const RunConfig& config);
 
   /// Begins the operation for a write, propose or read step. Precondition: the step's client has no pending operation.
   [[nodiscard]] ClientRequest begin(const Step& step, Time now);
@@ -26,29 +32,39 @@ class HandClients {
   /// Returns the index in operations() of the client's pending operation, if it has one.
   [[nodiscard]] std::optional<std::size_t> waiting(Session client) const { return clients_[index(client)].operation; }
   [[nodiscard]] std::vector<Session> waiting_at(Node node) const;
+  /// Returns the only node that the client may contact, or `nullopt` if it may contact any node. See clients_stay().
+  [[nodiscard]] std::optional<Node> home(Session client) const { return clients_[index(client)].home; }
   /// Returns the nodes that have a pending request from some client.
   [[nodiscard]] NodeSet awaited() const;
   /// Returns the idempotence token of the client's latest operation. Token::request numbers the client's operations from 1.
   [[nodiscard]] Token token(Session client) const { return {client, clients_[index(client)].requests}; }
   [[nodiscard]] const std::vector<Recorded>& operations() const { return operations_; }
   /// Returns a string that identifies the clients' state, so that explore() can recognise states that it has visited. The string covers the
-  /// requests, the responses, the real-time order of the operations, and the node that each client is waiting for.
-  [[nodiscard]] std::string fingerprint() const;
+  /// requests, the responses, the `ordering` of the operations, and the node that each client waits for or stays at.
+  [[nodiscard]] std::string fingerprint(Ordering ordering) const;
 
  private:
   struct Client {
     std::optional<std::size_t> operation;
     Node at{};
+    std::optional<Node> home;
     std::uint64_t requests = 0;
     Context context;
   };
 
   std::vector<Client> clients_;
   Reads reads_;
+  bool stay_;
   std::vector<Recorded> operations_;
 };
 
 /// Returns the kind of step that stores a value: `propose` if the protocol decides a value only once, and otherwise `write`.
 [[nodiscard]] Step::What storing_step(const Entry& protocol);
+/// Returns the number of keys in a step-by-step run. The causal protocol has two, because with one key its timestamps would hide a
+/// dependency that a replica has ignored. The other protocols have one.
+[[nodiscard]] Key hand_keys(const Entry& protocol);
+/// True if each client sends all its requests to the node that it contacted first. This requires a protocol in which every node accepts
+/// writes.
+[[nodiscard]] bool clients_stay(const RunConfig& config);
 
 }  // namespace clio::store

@@ -6,6 +6,7 @@
 #include "checker/support/assert.hpp"
 #include "src/store/manager/managed.hpp"
 #include "src/store/manager/manager.hpp"
+#include "src/store/protocols/causal.hpp"
 #include "src/store/protocols/fingerprint.hpp"
 
 namespace clio::store {
@@ -37,6 +38,8 @@ void sync_disk(Cluster::Host& host) {
 }
 
 }  // namespace
+
+bool may_wait_for_one_node(const Entry& protocol) { return protocol.managed || &protocol == &causal_entry(); }
 
 /// A network that delivers everything, in order.
 class Cluster::Prompt final : public Listener {
@@ -203,7 +206,7 @@ Cluster Cluster::after(Step::What what, Node node) const {
 
 bool Cluster::waits_for_ever(NodeSet nodes) const {
   const auto running = std::count_if(hosts_.begin(), hosts_.end(), [](const auto& one) { return one->protocol != nullptr; });
-  if (entry_->managed || nodes.empty() || static_cast<std::size_t>(running) < majority(replicas())) return false;
+  if (may_wait_for_one_node(*entry_) || nodes.empty() || static_cast<std::size_t>(running) < majority(replicas())) return false;
   Cluster later = *this;
   Prompt network;
   std::vector<std::string> seen;

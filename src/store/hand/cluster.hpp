@@ -12,6 +12,10 @@
 
 namespace clio::store {
 
+/// True if a client of this protocol may wait for one particular node by design, even though a majority is running. A primary waits for its
+/// backups, and a causal replica waits for the origin of a write that the client has seen.
+[[nodiscard]] bool may_wait_for_one_node(const Entry& protocol);
+
 /// The nodes of a step-by-step run (hand_run.hpp), with their disks and timers. This is a value type: copies are cheap and share unchanged
 /// nodes. The caller provides the network and the clients. HandRun and explore() both use this class, so they follow the same rules.
 ///
@@ -58,7 +62,7 @@ class Cluster {
   /// True if a client that is waiting for one of `nodes` would never get a response, although a majority is running and no more messages
   /// are lost. The check repeatedly fires all timers and delivers all new messages, until a state repeats.
   ///
-  /// Always false for a protocol with a manager, because such a protocol may wait for a particular node by design.
+  /// Always false for a protocol that may_wait_for_one_node().
   [[nodiscard]] bool waits_for_ever(NodeSet nodes) const;
 
   /// Copies the cluster, calls take(what, node) on the copy, delivers all resulting messages in order, and returns the copy.

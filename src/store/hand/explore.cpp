@@ -54,12 +54,7 @@ class Search {
         transitions_(*config.protocol, config.protocol_options()),
         size_(transitions_.first().size()) {
     const auto word = [](std::size_t bound) { return static_cast<std::uint32_t>(std::min(bound, kHandStepsMax)); };
-    row_ = {number_of(HandClients(bounds.clients.size(), config.reads), 0),
-            0,
-            word(bounds.crashes),
-            word(bounds.timeouts),
-            word(bounds.waits),
-            word(bounds.isolations)};
+    row_ = {number_of(HandClients(config), 0), 0, word(bounds.crashes), word(bounds.timeouts), word(bounds.waits), word(bounds.isolations)};
     row_.insert(row_.end(), transitions_.first().begin(), transitions_.first().end());
     states_.add(row_);
     origins_.emplace_back();
@@ -128,7 +123,8 @@ class Search {
     const NodeSet replicas = NodeSet::first(config_.nodes);
     const auto at = [](Node node) { return static_cast<std::uint8_t>(index(node)); };
     for (const auto& [step, request] : pasts_[row[kPast]].requests) {
-      for (const Node node : replicas) {
+      const std::optional<Node> home = pasts_[row[kPast]].clients.home(step.client);
+      for (const Node node : home ? NodeSet().with(*home) : replicas) {
         if (transitions_.runs(hosts, node)) follow(state, {step.what, at(node), request});
       }
     }
@@ -156,8 +152,7 @@ class Search {
     const RowNumbers::Row row = states_[state];
     const Transitions::Outcome& outcome = transitions_.outcome(row.subspan(kHosts, size_), move);
     const auto known = [&](std::uint32_t message) {
-      return std::binary_search(row.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row.end(), message) ||
-             transitions_.is_spent(row.subspan(kHosts, size_), message);
+      return std::binary_search(row.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row.end(), message) || is_useless(row, message);
     };
     const bool same_hosts = move.what == Step::What::timer ? outcome.only_clocks : outcome.changed.empty();
     if (same_hosts && !asks(move) && outcome.replies.empty() && std::all_of(outcome.sent.begin(), outcome.sent.end(), known)) return;
@@ -184,11 +179,17 @@ class Search {
       result_.end = End::stuck;
   }
 
+  /// True if delivering the message, in this state or in a later one, cannot change what the clients see.
+  bool is_useless(RowNumbers::Row row, std::uint32_t message) {
+    if (row[kTimeouts] == 0 && transitions_.message(message).only_affects_timers) return true;
+    return transitions_.is_spent(row.subspan(kHosts, size_), message);
+  }
+
   /// Brings the messages of row_ up to date; its hosts are.
   void update_messages(const Transitions::Outcome& outcome) {
     const auto hosts = [&] { return Transitions::Hosts(row_.data() + kHosts, size_); };
     const auto first = [&] { return row_.begin() + static_cast<std::ptrdiff_t>(kHosts + size_); };
-    const auto spent = [&](std::uint32_t message) { return transitions_.is_spent(hosts(), message); };
+    const auto spent = [&](std::uint32_t message) { return is_useless(row_, message); };
     const auto add = [&](const std::vector<std::uint32_t>& sent) {
       for (const std::uint32_t message : sent) {
         const auto place = std::lower_bound(first(), row_.end(), message);
@@ -227,7 +228,7 @@ class Search {
   }
 
   std::uint32_t number_of(const HandClients& clients, Time now) {
-    const auto [known, fresh] = past_numbers_.try_emplace(clients.fingerprint(), pasts_.size());
+    const auto [known, fresh] = past_numbers_.try_emplace(clients.fingerprint(bounds_.ordering), pasts_.size());
     if (!fresh) return known->second;
     Past& past =
         pasts_.emplace_back(Past{clients, now, clients.operations().empty() || acceptable_({.operations = clients.operations()}), {}});
@@ -235,9 +236,10 @@ class Search {
     for (std::size_t i = 0; i < bounds_.clients.size(); ++i) {
       const Session client = session_at(i);
       for (std::size_t place = 0; place < bounds_.clients[i].size(); ++place) {
-        Step step{.what = Step::What::read, .client = client};
-        if (bounds_.clients[i][place] != Operation::read)
-          step = {.what = storing_step(*config_.protocol), .client = client, .value = ++value};
+        const Access access = bounds_.clients[i][place];
+        Step step{.what = Step::What::read, .client = client, .key = access.key};
+        if (access.operation != Operation::read)
+          step = {.what = storing_step(*config_.protocol), .client = client, .key = access.key, .value = ++value};
         if (clients.waiting(client) || place != clients.token(client).request) continue;
         // Clients that ask the same differ only in their names and values, so they may as well begin in order.
         if (i > 0 && bounds_.clients[i] == bounds_.clients[i - 1] && clients.token(session_at(i - 1)).request == 0) continue;

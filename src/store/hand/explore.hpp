@@ -6,22 +6,33 @@
 #include <string>
 #include <vector>
 
+#include "src/store/hand/clients.hpp"
 #include "src/store/hand/step.hpp"
 #include "src/store/run/run.hpp"
 
 namespace clio::store {
 
+/// An operation that a client will request. explore() chooses its node and its value.
+struct Access {
+  Operation operation = Operation::read;
+  Key key = 0;
+
+  friend bool operator==(const Access&, const Access&) = default;
+};
+
 /// Limits the schedules (sequences of steps) that explore() tries. Within these bounds, any message may be delayed, lost or delivered any
 /// number of times.
 struct Bounds {
-  /// The operations of each client, in order. The search tries sending each operation to every node. Writes (or proposals) use the values
-  /// 1, 2, ... in turn.
-  std::vector<std::vector<Operation>> clients;
+  /// The operations of each client, in order. The search tries sending each operation to every node that the client may contact. Writes
+  /// (or proposals) use the values 1, 2, ... in turn.
+  std::vector<std::vector<Access>> clients;
   std::size_t crashes = 1;     ///< the maximum number of crashes; a crashed node may restart or stay down
   std::size_t timeouts = 1;    ///< how many times a timer may fire, not counting firings that change nothing
   std::size_t waits = 1;       ///< how many times the clock of the membership manager may advance
   std::size_t isolations = 0;  ///< how many times a running node may be disconnected from the manager
   std::size_t steps = 100;     ///< the maximum length of a schedule
+  /// The search checks only one of the histories that this ordering does not distinguish.
+  Ordering ordering = Ordering::real_time;
 };
 
 struct Exploration {

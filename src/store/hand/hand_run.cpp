@@ -23,9 +23,14 @@ bool is_meant(const HandRun::Message& message, const Step& step) {
   return message.from == step.node && message.to == step.to && message.name == step.message;
 }
 
+/// Returns a phrase such as " to k1", or an empty string if the run has only one key.
+std::string key_words(const std::string& preposition, const Step& step, const RunConfig& config) {
+  return config.workload.keys == 1 ? "" : preposition + 'k' + std::to_string(step.key);
+}
+
 RunConfig for_hand(RunConfig config) {
   CLIO_ASSERT(HandRun::refusal(config).empty());
-  config.workload.keys = 1;
+  config.workload.keys = hand_keys(*config.protocol);
   config.duration = static_cast<Time>(kHandStepsMax + 1) * kMillisecond;  // no crash heals before the run's end
   return config;
 }
@@ -56,7 +61,7 @@ HandRun::HandRun(RunConfig config)
       cluster_(*config_.protocol, config_.protocol_options()),
       invariants_(config_.protocol->invariants(config_.protocol_options())),
       sent_on_link_(cluster_.size() * cluster_.size()),
-      clients_(config_.workload.sessions, config_.reads),
+      clients_(config_),
       chosen_(config_) {
   Recorder recorder(*this);
   for (std::size_t i = 0; i < cluster_.size(); ++i) {
@@ -89,6 +94,8 @@ std::string HandRun::objection(const Step& step) const {
   if (index(step.client) >= config_.workload.sessions) {
     return "there is no " + client + "; the last client is " + client_name(session_at(config_.workload.sessions - 1));
   }
+  if (step.key >= config_.workload.keys)
+    return "there is no k" + std::to_string(step.key) + "; the last key is k" + std::to_string(config_.workload.keys - 1);
   if (is_on_message(step.what)) {
     if (position_of(step)) return {};
     const std::string link = " from " + node + " to " + node_name(step.to);
@@ -102,6 +109,8 @@ std::string HandRun::objection(const Step& step) const {
              (step.what == Step::What::write ? " use the step \"propose\", not \"write\"" : " use the step \"write\", not \"propose\"");
     }
     if (waiting(step.client)) return client + " is still waiting for a response; use the step \"give-up\" to stop waiting";
+    if (const Node home = clients_.home(step.client).value_or(step.node); home != step.node)
+      return client + " stays at " + node_name(home) + "; set \"reads\" to \"any\" to let clients move";
     return cluster_.runs(step.node) ? "" : node + " is down";
   }
   if (cluster_.allows(step.what, step.node)) return {};
@@ -148,11 +157,12 @@ void HandRun::carry(const Step& step, Recorder& recorder) {
 
 void HandRun::carry_out(const Step& step, Recorder& recorder) {
   const std::string node = node_name(step.node), client = client_name(step.client);
+  const std::string request = client + " asks " + node + ' ';
   switch (step.what) {
     case Step::What::give_up: return recorder.give_up(step.client);
-    case Step::What::write: recorder.tell(client + " asks " + node + " to write " + std::to_string(step.value)); break;
-    case Step::What::propose: recorder.tell(client + " asks " + node + " to propose " + std::to_string(step.value)); break;
-    case Step::What::read: recorder.tell(client + " asks " + node + " for the value"); break;
+    case Step::What::write: recorder.tell(request + "to write " + std::to_string(step.value) + key_words(" to ", step, config_)); break;
+    case Step::What::propose: recorder.tell(request + "to propose " + std::to_string(step.value)); break;
+    case Step::What::read: recorder.tell(request + "for the value" + key_words(" of ", step, config_)); break;
     case Step::What::timer: recorder.tell("The timer of " + node + " fires"); break;
     case Step::What::isolate: recorder.tell(node + " is disconnected from the manager"); break;
     case Step::What::reconnect: recorder.tell(node + " is reconnected to the manager"); break;
@@ -187,8 +197,10 @@ std::vector<Step> HandRun::possible() const {
   for (std::size_t client = 0; client < config_.workload.sessions; ++client) {
     offer({.what = Step::What::give_up, .client = session_at(client)});
     for (const Node node : NodeSet::first(cluster_.replicas())) {
-      offer({.what = storing_step(*config_.protocol), .node = node, .client = session_at(client), .value = fresh});
-      offer({.what = Step::What::read, .node = node, .client = session_at(client)});
+      for (Key key = 0; key < config_.workload.keys; ++key) {
+        offer({.what = storing_step(*config_.protocol), .node = node, .client = session_at(client), .key = key, .value = fresh});
+        offer({.what = Step::What::read, .node = node, .client = session_at(client), .key = key});
+      }
     }
   }
   for (std::size_t i = 0; i < in_flight_.size(); ++i) {

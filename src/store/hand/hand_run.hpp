@@ -16,9 +16,9 @@ namespace clio::store {
 
 /// A step-by-step run of the store: a person or a scenario chooses every step. To undo a step, replay the earlier ones in a new run.
 ///
-/// The store has a single key. Client requests and responses take no time and are never lost. A client does not retry a rejected request.
-/// In the history and the trace, step i (counting from 1) happens between i and i + 1 ms. If the protocol has a membership manager, the
-/// manager's first view is already active when the run begins.
+/// The store has hand_keys() keys. Client requests and responses take no time and are never lost. A client does not retry a rejected
+/// request. In the history and the trace, step i (counting from 1) happens between i and i + 1 ms. If the protocol has a membership
+/// manager, the manager's first view is already active when the run begins.
 class HandRun {
  public:
   /// Starts a run, which always records a trace. Of `config`, only `protocol`, `options`, `reads`, `workload.sessions` and `watch_nodes`

@@ -10,14 +10,15 @@
 namespace clio::store {
 namespace {
 
-/// A step's first word, and what follows: a client, a node, the node that receives, a value, a message's name, or its place.
+/// A step's first word, and what follows: a client, a node, the node that receives, a value, a key, a message's name, or its place.
+/// The key and the place are optional.
 struct StepForm {
   std::string_view word, parts;
 };
 /// In the order of Step::What.
-constexpr std::array<StepForm, 13> kForms{{{"write", "cnv"},
+constexpr std::array<StepForm, 13> kForms{{{"write", "cnvk"},
                                            {"propose", "cnv"},
-                                           {"read", "cn"},
+                                           {"read", "cnk"},
                                            {"give-up", "c"},
                                            {"deliver", "mntp"},
                                            {"drop", "mntp"},
@@ -40,6 +41,7 @@ bool read_numbered(std::string_view word, std::string_view prefix, Number& numbe
 
 bool read_part(char part, std::string_view word, Step& step) {
   if (part == 'v') return read_numbered(word, "", step.value);
+  if (part == 'k') return read_numbered(word, "k", step.key);
   if (part == 'p') return read_numbered(word, "", step.nth) && step.nth > 0;
   if (part == 'm') {
     step.message = word;
@@ -63,6 +65,7 @@ std::string text_of(const Step& step) {
     if (part == 'c') text += " c" + std::to_string(index(step.client));
     if (part == 'n' || part == 't') text += ' ' + node_name(part == 'n' ? step.node : step.to);
     if (part == 'v') text += ' ' + std::to_string(step.value);
+    if (part == 'k' && step.key > 0) text += " k" + std::to_string(step.key);
     if (part == 'm') text += ' ' + step.message;
     if (part == 'p' && step.nth > 1) text += ' ' + std::to_string(step.nth);
   }
@@ -79,7 +82,7 @@ std::optional<Step> step_in(std::string_view text) {
   const auto* const form =
       std::find_if(kForms.begin(), kForms.end(), [&](const StepForm& one) { return one.word == run::in_table_words(words.front()); });
   if (form == kForms.end()) return std::nullopt;
-  const std::size_t given = words.size() - 1, needed = form->parts.size() - (form->parts.ends_with('p') ? 1 : 0);
+  const std::size_t given = words.size() - 1, needed = std::min(form->parts.find_first_of("kp"), form->parts.size());
   if (given < needed || given > form->parts.size()) return std::nullopt;
   Step step{.what = static_cast<Step::What>(form - kForms.begin())};
   for (std::size_t i = 0; i < given; ++i) {

@@ -16,6 +16,7 @@ inline constexpr std::size_t kHandNodesMax = 7, kHandClientsMax = 9, kHandStepsM
 /// One event of a step-by-step run. Scenario files and the playground's URLs contain steps as text (docs/formats/scenario.md):
 ///
 ///     write c0 n0 7      propose c0 n0 7     read c1 n2      give-up c1
+///     write c0 n0 7 k1      read c1 n2 k1
 ///     deliver prepare n0 n1      drop accept n0 n2 2      duplicate held n1 n0
 ///     timer n0      crash n0      restart n0      isolate n0      reconnect n0      wait
 struct Step {
@@ -38,6 +39,7 @@ struct Step {
   Node node{};  ///< for deliver, drop and duplicate, the message's sender
   Node to{};
   Session client{};
+  Key key = 0;  ///< for write and read; the text omits key 0
   std::int64_t value = 0;
   std::string message = {};  ///< the message's name, as in traces
   std::size_t nth = 1;       ///< selects among the messages in flight with this name, sender and receiver; 1 is the oldest

@@ -23,7 +23,7 @@ class Transitions::Collector final : public Cluster::Listener {
   void sent(Node from, const Send& message) override {
     const auto [known, fresh] =
         transitions_.message_numbers_.try_emplace(bytes_of(from, message.to, message.bytes), transitions_.messages_.size());
-    if (fresh) transitions_.messages_.push_back({from, message.to, message.bytes});
+    if (fresh) transitions_.messages_.push_back({from, message.to, message.bytes, only_affects_timers(transitions_.entry_, message.bytes)});
     outcome_.sent.push_back(known->second);
   }
   void replied(Node from, const Reply& reply) override { outcome_.replies.emplace_back(from, reply); }
@@ -33,7 +33,7 @@ class Transitions::Collector final : public Cluster::Listener {
   Outcome& outcome_;
 };
 
-Transitions::Transitions(const Entry& entry, const Options& options) : managed_(entry.managed), cluster_(entry, options) {
+Transitions::Transitions(const Entry& entry, const Options& options) : entry_(entry), cluster_(entry, options) {
   for (const Node node : NodeSet::first(cluster_.size())) first_.push_back(number_of(node, cluster_.shared_hosts()[index(node)]));
 }
 
@@ -57,7 +57,7 @@ const Cluster& Transitions::cluster(Hosts hosts) {
 const Transitions::Outcome& Transitions::outcome(Hosts hosts, Move move) {
   // Without a manager, a step touches one host.
   key_.assign({static_cast<std::uint32_t>(move.what), move.node, move.item});
-  if (managed_)
+  if (entry_.managed)
     key_.insert(key_.end(), hosts.begin(), hosts.end());
   else
     key_.push_back(hosts[move.node]);
@@ -92,7 +92,7 @@ Transitions::Outcome Transitions::work_out(Hosts hosts, Move move) {
 bool Transitions::is_spent(Hosts hosts, std::uint32_t message) {
   const Message& sent = messages_[message];
   const std::uint32_t receiver = hosts[index(sent.to)];
-  if (managed_ || !hosts_[receiver]->protocol) return false;
+  if (entry_.managed || !hosts_[receiver]->protocol) return false;
   if (spent_.size() <= receiver) spent_.resize(hosts_.size());
   if (spent_[receiver].size() <= message) spent_[receiver].resize(messages_.size());
   std::optional<bool>& spent = spent_[receiver][message];
@@ -101,7 +101,7 @@ bool Transitions::is_spent(Hosts hosts, std::uint32_t message) {
 }
 
 bool Transitions::waits_for_ever(Hosts hosts, NodeSet nodes) {
-  if (managed_ || nodes.empty()) return false;
+  if (may_wait_for_one_node(entry_) || nodes.empty()) return false;
   key_.assign(hosts.begin(), hosts.end());
   key_.push_back(static_cast<std::uint32_t>(nodes.bits()));
   const auto [number, fresh] = waits_.add(key_);

@@ -25,6 +25,7 @@ class Transitions {
   struct Message {
     Node from{}, to{};
     std::string bytes;
+    bool only_affects_timers = false;
   };
   /// A step in compact form. `item` is the number of the message or client request that the step delivers.
   struct Move {
@@ -65,7 +66,7 @@ class Transitions {
   [[nodiscard]] std::uint32_t number_of(Node node, const std::shared_ptr<const Cluster::Host>& host);
   [[nodiscard]] Outcome work_out(Hosts hosts, Move move);
 
-  bool managed_;
+  const Entry& entry_;
   Cluster cluster_;
   std::vector<std::uint32_t> first_, key_;
   std::vector<std::shared_ptr<const Cluster::Host>> hosts_;

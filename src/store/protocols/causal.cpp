@@ -131,6 +131,7 @@ void Replica::request(Time now, const ClientRequest& request, Effects& effects) 
     break;
   }
   if (holds(request.context)) return execute(request, effects);
+  explain(effects, self_, " delays the request until it has every write that the client has seen");
   waiting_.push_back({request, now});
   keep_ticking(effects);
 }
@@ -138,8 +139,10 @@ void Replica::request(Time now, const ClientRequest& request, Effects& effects) 
 bool Replica::holds(const Context& context) const { return options_.has("clock-not-carried") || covers(held_.clock, context, all_.size()); }
 
 void Replica::execute(const ClientRequest& request, Effects& effects) {
+  if (!covers(held_.clock, request.context, all_.size())) explain(effects, "Because of a bug, ", self_, " does not wait for the writes that the client has seen");
   if (request.command.operation == Operation::write) {
     if (!options_.has("lies-about-completion")) return write(request, effects);
+    explain(effects, "Because of a bug, ", self_, " does not apply the write until its timer fires");
     put_off_.push_back(request);
     keep_ticking(effects);
     return answer(request, {}, effects);
@@ -187,7 +190,10 @@ void Replica::receive(Node from, const Writes& message, Effects& effects) {
   const std::uint64_t held = before[index(from)];
   for (const Write& write : message.writes) {
     if (write.origin != from || write.number <= held || write.number > held + kWindow) continue;
-    if (options_.has("never-delivers-one") && from == node_at(0) && write.number == 1 && index(self_) + 1 == all_.size()) continue;
+    if (options_.has("never-delivers-one") && from == node_at(0) && write.number == 1 && index(self_) + 1 == all_.size()) {
+      explain(effects, "Because of a bug, ", self_, " discards the write");
+      continue;
+    }
     arrived_[index(from)].try_emplace(write.number, write);
   }
   apply_what_can_be(effects);
@@ -219,10 +225,19 @@ bool Replica::ready(const Write& write) const {
 
 /// Makes a write part of the state. What stands behind it, an answer for example, happens once it is durable.
 void Replica::apply(const Write& write, Effects& effects) {
+  if (!covers(held_.clock, write.before, all_.size())) explain(effects, "Because of a bug, ", self_, " does not wait for the writes that this one depends on");
+  const Register& held = held_.values[write.key];
+  const bool older = write.stamp < held.stamp;
   take_in(write);
+  if (held.stamp == write.stamp) explain(effects, self_, " stores ", write.value, " in k", write.key, older ? ", although the previous value has a higher timestamp" : "");
+  else explain(effects, self_, " keeps ", held.value, " in k", write.key, ", because that value has a higher timestamp");
   ++log_end_;
-  if (options_.has("not-durable")) effects.persist_lazily(kLogRecords + log_end_, wire::encode(write));
-  else effects.persist(kLogRecords + log_end_, wire::encode(write));
+  if (options_.has("not-durable")) {
+    explain(effects, "Because of a bug, ", self_, " does not sync the write to its disk");
+    effects.persist_lazily(kLogRecords + log_end_, wire::encode(write));
+  } else {
+    effects.persist(kLogRecords + log_end_, wire::encode(write));
+  }
   effects.note({.what = Note::What::applied, .token = write.token, .key = write.key, .value = write.value, .version = version(), .node = kNobody, .text = {}});
   applied_.push_back(write);
   if (++logged_ < std::max<std::size_t>(1, options_.snapshot_every)) return;

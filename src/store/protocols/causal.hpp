@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -92,6 +93,9 @@ class Replica final : public Protocol {
   [[nodiscard]] std::string describe(std::string_view bytes) const override;
   [[nodiscard]] std::string state() const override;
   [[nodiscard]] std::vector<Fact> facts() const override;
+  [[nodiscard]] std::string gist(std::string_view bytes) const override;
+  [[nodiscard]] std::unique_ptr<Protocol> copy() const override;
+  [[nodiscard]] std::string fingerprint() const override;
 
   // For the invariants.
   [[nodiscard]] std::uint64_t life() const { return life_; }

@@ -88,6 +88,7 @@ const Entry& causal_entry() {
       .any_writer = true,
       .synchronously = Synchronously::by_holding,
       .writes_move = false,
+      .by_hand = true,
       .reads = {Reads::sticky, Reads::any},
       .mutants = {{"dropped-dependency-check", "a replica applies each node's writes in order, but ignores dependencies on other nodes' writes", Reads::sticky, "causal-convergent"},
                   {"clock-not-carried", "a replica serves a client that has seen writes that the replica does not have yet", Reads::any, "causal-convergent"},

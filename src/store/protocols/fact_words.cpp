@@ -58,6 +58,13 @@ std::string gist_of(const primary_backup::Replicate& one) {
 }
 std::string gist_of(const primary_backup::Held& one) { return view_words(one.view) + ", " + writes_words(one.version); }
 
+std::string causal_write_words(const causal::Write& write) {
+  return "k" + std::to_string(write.key) + " = " + value_words(write.value) + ", timestamp " +
+         numbered_words(write.stamp.time, write.stamp.node);
+}
+std::string gist_of(const causal::Writes& one) { return list_words(one.writes, causal_write_words); }
+std::string gist_of(const causal::Held& one) { return writes_words(one.upto); }
+
 template <class Message>
 std::string gist_of_bytes(std::string_view bytes) {
   const auto message = wire::decode<Message>(bytes);
@@ -133,6 +140,8 @@ std::vector<Fact> read_only::Replica::facts() const {
   return {{"role", "read-only replica"},
           {"value", what_ == What::operation ? per_key_words(state_.values, value_words) : per_key_words(copies_, copied)}};
 }
+
+std::string causal::Replica::gist(std::string_view bytes) const { return gist_of_bytes<Message>(bytes); }
 
 std::vector<Fact> causal::Replica::facts() const {
   Version kept_back = 0;

@@ -5,6 +5,7 @@
 #include "src/store/protocols/fingerprint.hpp"
 
 #include "src/store/manager/manager.hpp"
+#include "src/store/protocols/causal.hpp"
 #include "src/store/protocols/paxos.hpp"
 #include "src/store/protocols/primary_backup.hpp"
 #include "src/store/protocols/quorum.hpp"
@@ -67,10 +68,26 @@ bool quorum::Replica::is_past(const Received& answer) const {
   return stored != nullptr && position_of(stored->work) == works_.size();
 }
 
+std::unique_ptr<Protocol> causal::Replica::copy() const { return std::make_unique<Replica>(*this); }
+
+// Only the invariants read `life_` and `applied_`.
+std::string causal::Replica::fingerprint() const {
+  std::string bytes = bytes_of(held_, logged_, log_end_, arrived_, told_, sent_, put_off_, ticking_);
+  for (const Waiting& one : waiting_) bytes += bytes_of(one.request, one.since);
+  return bytes;
+}
+
 bool ignores_for_good(const Protocol& receiver, const Received& message) {
   if (const auto* replica = dynamic_cast<const paxos::Replica*>(&receiver)) return replica->is_past(message);
   const auto* replica = dynamic_cast<const quorum::Replica*>(&receiver);
   return replica != nullptr && replica->is_past(message);
+}
+
+// No client of the causal protocol waits for an acknowledgement.
+bool only_affects_timers(const Entry& protocol, std::string_view message) {
+  if (&protocol != &causal_entry()) return false;
+  const auto decoded = wire::decode<causal::Message>(message);
+  return decoded && std::holds_alternative<causal::Held>(*decoded);
 }
 
 std::unique_ptr<Protocol> PrimaryBackup::copy() const { return std::make_unique<PrimaryBackup>(*this); }

@@ -1,7 +1,9 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
+#include "src/store/core/entry.hpp"
 #include "src/store/core/protocol.hpp"
 #include "src/store/core/wire.hpp"
 
@@ -19,5 +21,9 @@ template <class... Parts>
 /// True if `receiver` will ignore the message from now on, even after a restart, so that a state-space search can discard the message.
 /// Returns false if this is not certain.
 [[nodiscard]] bool ignores_for_good(const Protocol& receiver, const Received& message);
+
+/// True if the message only changes what its receiver will send when a timer fires. A search can discard such a message once no timer may
+/// fire. Returns false if this is not certain.
+[[nodiscard]] bool only_affects_timers(const Entry& protocol, std::string_view message);
 
 }  // namespace clio::store

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "src/store/hand/clients.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/testing/record/history_of_run.hpp"
 #include "src/testing/record/settings.hpp"
@@ -15,7 +16,7 @@ bool means_something_by_hand(std::string_view setting) {
 }
 
 store::RunConfig for_run_by_hand(store::RunConfig config) {
-  config.workload.keys = 1;
+  config.workload.keys = store::hand_keys(*config.protocol);
   config.workload.final_reads = false;
   config.duration = static_cast<store::Time>(store::kHandStepsMax + 1) * store::kMillisecond;
   return config;

@@ -18,7 +18,7 @@ inline constexpr std::array<std::string_view, 11> kHandSettings{
     "protocol", "nodes", "clients", "reads", "mutant", "members-min", "wait-for", "read-quorum", "write-quorum", "approach", "back-off"};
 [[nodiscard]] bool means_something_by_hand(std::string_view setting);
 
-/// Adapts the configuration for a run by hand. The result has one key, no final reads, and enough time for kHandStepsMax steps.
+/// Adapts the configuration for a run by hand. The result has hand_keys() keys, no final reads, and enough time for kHandStepsMax steps.
 [[nodiscard]] store::RunConfig for_run_by_hand(store::RunConfig config);
 
 /// Returns the names and values of the settings that describe a run by hand: protocol, nodes, clients, and any non-default ones.

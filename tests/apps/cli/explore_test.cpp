@@ -15,7 +15,7 @@ namespace {
 
 ExploreRequest one_quorum_write(const Model& model) {
   ExploreRequest request{.config = for_run_by_hand(default_config(*store::protocol_named("quorum"))),
-                         .bounds = {.clients = {{store::Operation::write}}, .crashes = 0, .timeouts = 0},
+                         .bounds = {.clients = {{store::Access{.operation = store::Operation::write}}}, .crashes = 0, .timeouts = 0},
                          .models = {&model}};
   request.config.workload.sessions = 1;
   return request;

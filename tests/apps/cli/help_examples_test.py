@@ -48,7 +48,7 @@ BEFORE = {
 ENDINGS = {r"^(clio watch .*)": r"\1 --idle 0", r"--test-count 100": "--test-count 2", r"failures --seeds 50": "failures --seeds 2"}
 # These show a violation.
 FAILING = ("clio explore --protocol paxos --approach", "clio explore --protocol quorum", "clio explore --protocol async",
-           "clio elle-cli --model list-append", "clio elle-cli --model set-full", "clio replay")
+           "clio explore --protocol causal --mutant", "clio elle-cli --model list-append", "clio elle-cli --model set-full", "clio replay")
 # These need a real store or the user's own, a desktop, or a person who ends them. Only their options are checked.
 NOT_RUN = r"recipe run|--system |clio try --(server|nodes|compose)|compare systems|clio debug|clio node|playground"
 

@@ -75,6 +75,14 @@ TEST(Explanation, AQuorumReadSaysThatItWritesBack) {
   expect_told(five, {"deliver found n0 n2"}, "Before it responds, it must write this value back to 4 replicas.");
 }
 
+TEST(Explanation, ACausalReplicaSaysWhatItWaitsForAndWhichWriteWins) {
+  PageRun run{{{"protocol", "causal"}, {"reads", "any"}}, {"write c0 n0 1", "write c1 n1 2"}};
+  expect_told(run, {"deliver writes n0 n1"}, "n1 keeps 2 in k0, because that value has a higher timestamp.");
+  expect_told(run, {"write c1 n1 3 k1", "read c1 n2 k1"}, "n2 delays the request until it has every write that the client has seen.");
+  expect_told(run, {"deliver writes n1 n2", "deliver writes n1 n2"}, "n2 delays a write until");
+  expect_told(run, {"deliver writes n0 n2"}, "n2 stores 3 in k1. c1 reads 3.");
+}
+
 /// A random step. Most are deliveries, so that operations get far.
 store::Step random_step(const store::HandRun& run, std::mt19937& random) {
   if (!run.in_flight().empty() && random() % 4 != 0) return run.step_on(random() % run.in_flight().size(), store::Step::What::deliver);

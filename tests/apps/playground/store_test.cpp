@@ -31,6 +31,14 @@ TEST(PlaygroundStore, OffersTheFirstStepsAndHasNoHistoryYet) {
   for (const char* absent : {"history", "page", "next", "broken", "stuck"}) EXPECT_FALSE(start.contains(absent)) << absent;
 }
 
+TEST(PlaygroundStore, OffersACausalClientBothKeysAtItsOwnNode) {
+  json now = PageRun{{{"protocol", "causal"}}, {"write c0 n1 7 k1"}}.end();
+  EXPECT_EQ(now["clients"][0], json::parse(R"({"name": "c0", "last": "wrote 7 to k1", "steps": {
+      "write k0": [null, "write c0 n1 1", null], "write k1": [null, "write c0 n1 1 k1", null],
+      "read k0": [null, "read c0 n1", null], "read k1": [null, "read c0 n1 k1", null]}})"));
+  EXPECT_EQ(now["messages"][0]["gist"], "k1 = 7, timestamp 1.1");
+}
+
 TEST(PlaygroundStore, ShowsMessagesInFlightAndTheClientThatWaits) {
   json now = paxos_with_a_proposal().take({"duplicate prepare n0 n1"}).end();
   ASSERT_EQ(now["messages"].size(), 3U);
@@ -103,7 +111,7 @@ TEST(PlaygroundStore, SaysWhatIsWrongWithAQuestion) {
       {"{}", "scenario is missing"},
       {R"({"scenario": 3})", "the scenario"},
       {R"({"scenario": {"settings": {"protocol": "raft"}}})", "settings.protocol"},
-      {R"({"scenario": {"settings": {"protocol": "causal"}, "steps": []}})", "cannot run step by step"},
+      {R"({"scenario": {"settings": {"protocol": "multi-paxos"}, "steps": []}})", "cannot run step by step"},
       {R"({"scenario": {"settings": {"protocol": "paxos"}, "steps": ["jump"]}})", "steps[0]"},
       {"{" + scenario + R"(, "position": 1})", "position is 1"},
       {"{" + scenario + R"(, "position": -1})", "position is -1"},

@@ -34,6 +34,7 @@ Examples:
   clio explore --protocol paxos --nodes 3                 verify Paxos with two proposers
   clio explore --protocol paxos --approach accept-every   find a bug in a flawed protocol
   clio explore --protocol quorum --operations W,RR --mutant no-read-write-back
+  clio explore --protocol causal --mutant dropped-dependency-check
   clio explore --protocol async-primary-backup -o lost.json
   clio record --scenario lost.json                        replay the failing schedule
 
@@ -63,22 +64,58 @@ bool option_matters_to(const store::Entry& protocol, std::string_view name) {
   return true;
 }
 
-std::string usual_operations(const store::Entry& protocol) {
-  if (decides_once(protocol)) return "W,W";
-  return protocol.managed ? "WR,R" : "W,RR";
+/// The defaults that depend on the protocol.
+struct UsualSearch {
+  std::string operations;
+  std::string models = "linearizable";
+  std::size_t timeouts = 1;
+};
+
+UsualSearch usual_search(const store::Entry& protocol) {
+  if (decides_once(protocol)) return {.operations = "W,W"};
+  if (protocol.managed) return {.operations = "WR,R"};
+  // The timers of the other protocols mainly send messages again, and the search duplicates every message anyway.
+  if (protocol.id == "quorum") return {.operations = "W,RR", .timeouts = 0};
+  // Two writes of k0 conflict. The write of k1 may depend on both, and the last client reads this chain, newest first.
+  return {.operations = "W0,W0R0W1,R1R0", .models = "causal-convergent", .timeouts = 0};
 }
 
-std::vector<std::vector<store::Operation>> operations_of_clients(const std::string& text, const store::Entry& protocol) {
-  const auto refuse = [&](const std::string& expected) { throw UsageError("--operations is \"" + text + "\"; expected " + expected); };
+/// Returns the read policy to explore if the user names none: at the primary if there is one, else the policy that exposes the bug.
+store::Reads usual_reads(const store::RunConfig& config) {
+  const std::vector<store::Reads>& supported = config.protocol->reads;
+  if (std::count(supported.begin(), supported.end(), store::Reads::primary) > 0) return store::Reads::primary;
+  const store::Mutant* mutant = enabled_mutant(config);
+  return mutant != nullptr ? mutant->reads : supported.front();
+}
+
+/// Parses one client's operations, such as "WR" or "W0R1". Returns an empty list if the text is invalid.
+std::vector<store::Access> accesses_in(std::string_view letters, const store::Entry& protocol) {
   const store::Operation write = decides_once(protocol) ? store::Operation::cas : store::Operation::write;
-  std::vector<std::vector<store::Operation>> clients;
+  std::vector<store::Access> accesses;
+  while (!letters.empty()) {
+    if (letters.find_first_of("WRwr") != 0) return {};
+    store::Access& access = accesses.emplace_back();
+    access.operation = letters.find_first_of("Rr") == 0 ? store::Operation::read : write;
+    letters.remove_prefix(1);
+    if (letters.find_first_of("0123456789") != 0) continue;
+    access.key = static_cast<store::Key>(letters.front() - '0');
+    letters.remove_prefix(1);
+  }
+  return accesses;
+}
+
+std::vector<std::vector<store::Access>> operations_of_clients(const std::string& text, const store::Entry& protocol) {
+  const auto refuse = [&](const std::string& expected) { throw UsageError("--operations is \"" + text + "\"; expected " + expected); };
+  const store::Key keys = store::hand_keys(protocol);
+  std::vector<std::vector<store::Access>> clients;
   std::size_t count = 0;
   for (const std::string& letters : split_at_commas(text)) {
-    if (letters.empty() || letters.find_first_not_of("WRwr") != std::string::npos)
-      refuse("the letters W and R for each client, with commas between clients, such as W,RR");
-    clients.emplace_back();
-    for (const char letter : letters) clients.back().push_back(letter == 'R' || letter == 'r' ? store::Operation::read : write);
-    count += letters.size();
+    const std::vector<store::Access>& accesses = clients.emplace_back(accesses_in(letters, protocol));
+    if (accesses.empty()) refuse("the letters W and R for each client, with commas between clients, such as W,RR");
+    for (const store::Access access : accesses) {
+      if (access.key >= keys) refuse("no key above " + std::to_string(keys - 1) + " for " + std::string(protocol.id));
+    }
+    count += accesses.size();
   }
   if (clients.size() > store::kHandClientsMax) refuse("at most " + counted(store::kHandClientsMax, "client"));
   if (count > kExploredOperationsMax) refuse("at most " + counted(kExploredOperationsMax, "operation"));
@@ -89,10 +126,10 @@ std::vector<std::vector<store::Operation>> operations_of_clients(const std::stri
 void refuse_models_that_do_not_apply(const ExploreRequest& request) {
   store::RunResult sample;
   std::int64_t value = 0;
-  for (const std::vector<store::Operation>& operations : request.bounds.clients) {
-    for (const store::Operation operation : operations) {
+  for (const std::vector<store::Access>& operations : request.bounds.clients) {
+    for (const store::Access access : operations) {
       store::Recorded& one = sample.operations.emplace_back();
-      one.command.operation = operation;
+      one.command.operation = access.operation;
       one.command.value = ++value;
       one.call = 2 * value;
       one.response = one.call + 1;
@@ -115,7 +152,7 @@ class ExploreCommand final : public Command {
     add_settings();
     command_.add_option("-m,--model", models_, "The models that the clients' history must satisfy, separated by commas")
         ->type_name("MODEL")
-        ->capture_default_str();
+        ->default_str("causal-convergent for causal; else linearizable");
     command_.add_option("-o,--out", out_, "Write the failing schedule to this scenario file; - is standard output")->type_name("OUT");
     command_.add_flag("--json", json_, "Print one line of JSON");
     colour_.add(command_);
@@ -164,7 +201,7 @@ class ExploreCommand final : public Command {
         ->group("Options");
     command_.get_option("--nodes")->group("Options");
     command_.get_option("--reads")
-        ->default_str("'primary' if the protocol supports that policy, else 'quorum'")
+        ->default_str("'primary' if the protocol supports that policy, else its default policy or the one that exposes --mutant")
         ->group(std::string(setting_named("mutant")->group));
   }
 
@@ -172,9 +209,10 @@ class ExploreCommand final : public Command {
     CLI::Option* operations = command_
                                   .add_option("--operations", operations_,
                                               "The operations of each client, where W is a write or proposal and R is a read. Separate "
-                                              "clients with commas: W,RR means that one client writes and another reads twice")
+                                              "clients with commas: W,RR means that one client writes and another reads twice. For causal, "
+                                              "a digit after the letter selects key 0 or 1")
                                   ->type_name("LIST")
-                                  ->default_str("W,W for paxos; W,RR for quorum; else WR,R")
+                                  ->default_str("W,W for paxos; W,RR for quorum; W0,W0R0W1,R1R0 for causal; else WR,R")
                                   ->group(kBounds);
     command_.add_option("--proposers", proposers_, "For paxos, the number of clients. Each proposes one value")
         ->type_name("N")
@@ -191,7 +229,7 @@ class ExploreCommand final : public Command {
     };
     add("--crashes", bounds_.crashes, 0, 9, "Maximum number of crashes; a crashed node may restart or stay down");
     add("--timeouts", bounds_.timeouts, 0, 9, "Maximum number of timeouts in a schedule. A timeout that changes nothing is not counted");
-    command_.get_option("--timeouts")->default_str("0 for quorum; else " + std::to_string(bounds_.timeouts));
+    command_.get_option("--timeouts")->default_str("0 for quorum and causal; else " + std::to_string(bounds_.timeouts));
     add("--waits", bounds_.waits, 0, 9,
         "For protocols with a membership manager, how many times the manager's timeout may expire, which lets it detect and replace failed "
         "nodes");
@@ -212,22 +250,23 @@ class ExploreCommand final : public Command {
         throw UsageError(option->get_name() + " does not apply to " + id + "; omit it");
     }
     store::RunConfig config = default_config(*protocol);
-    if (std::count(protocol->reads.begin(), protocol->reads.end(), store::Reads::primary) > 0) config.reads = store::Reads::primary;
     for (const auto& [name, value] : settings_) {
       if (name != "protocol" && !value.empty()) set_asked(config, *setting_named(name), value);
     }
+    if (settings_.at("reads").empty()) config.reads = usual_reads(config);
     if (const std::optional<std::string> wrong = contradiction_in(config)) throw UsageError(*wrong);
     return for_run_by_hand(config);
   }
 
   [[nodiscard]] ExploreRequest asked() const {
-    ExploreRequest request{.config = asked_config(), .bounds = bounds_, .models = models_named({models_})};
+    ExploreRequest request{.config = asked_config(), .bounds = bounds_, .models = {}};
     const store::Entry& protocol = *request.config.protocol;
-    std::string operations = command_.count("--operations") > 0 ? operations_ : usual_operations(protocol);
+    const UsualSearch usual = usual_search(protocol);
+    request.models = models_named({command_.count("--model") > 0 ? models_ : usual.models});
+    std::string operations = command_.count("--operations") > 0 ? operations_ : usual.operations;
     if (proposers_ > 0) operations = joined(std::vector<std::string>(proposers_, "W"), ",");
     request.bounds.clients = operations_of_clients(operations, protocol);
-    // A quorum's timers only send messages again, and the search duplicates every message anyway.
-    if (protocol.id == "quorum" && command_.count("--timeouts") == 0) request.bounds.timeouts = 0;
+    if (command_.count("--timeouts") == 0) request.bounds.timeouts = usual.timeouts;
     request.config.workload.sessions = request.bounds.clients.size();
     if (const std::string wrong = store::HandRun::refusal(request.config); !wrong.empty()) throw UsageError(wrong);
     refuse_models_that_do_not_apply(request);
@@ -246,7 +285,7 @@ class ExploreCommand final : public Command {
   CLI::App& command_;
   std::map<std::string, std::string> settings_;
   store::Bounds bounds_;
-  std::string operations_, models_ = "linearizable", out_;
+  std::string operations_, models_, out_;
   std::size_t proposers_ = 0;
   bool json_ = false;
   LimitOptions limits_;

@@ -8,6 +8,7 @@
 #include "src/analysis/report/json.hpp"
 #include "src/analysis/report/violation_text.hpp"
 #include "src/apps/cli/record/record_by_hand.hpp"
+#include "src/store/hand/cluster.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/record/by_hand.hpp"
@@ -24,13 +25,18 @@ std::string explored_subject(const store::RunConfig& config) {
   return std::string(config.protocol->id) + " (" + joined(named, ", ", [](const auto& one) { return one.first + " " + one.second; }) + ")";
 }
 
-/// "c0 writes 1, then reads; c1 reads".
+/// "c0 writes 1, then reads; c1 reads", or with several keys "c0 writes 1 to k0, then reads k1".
 std::string explored_clients(const ExploreRequest& request) {
   const std::string writes = decides_once(*request.config.protocol) ? "proposes " : "writes ";
   std::vector<std::string> clients;
   int value = 0;
-  for (const std::vector<store::Operation>& operations : request.bounds.clients) {
-    const auto verb = [&](store::Operation one) { return one == store::Operation::read ? "reads" : writes + std::to_string(++value); };
+  const auto verb = [&](store::Access one) {
+    const bool reads = one.operation == store::Operation::read;
+    const std::string words = reads ? "reads" : writes + std::to_string(++value);
+    if (request.config.workload.keys == 1) return words;
+    return words + (reads ? " k" : " to k") + std::to_string(one.key);
+  };
+  for (const std::vector<store::Access>& operations : request.bounds.clients) {
     clients.push_back("c" + std::to_string(clients.size()) + " " + joined(operations, ", then ", verb));
   }
   return joined(clients, "; ");
@@ -54,10 +60,15 @@ std::string explored_without_failure(const ExploreRequest& request, const store:
   const store::Entry& protocol = *request.config.protocol;
   std::vector<std::string> checked{"the clients' history satisfies " + listed_ids(request.models)};
   if (decides_once(protocol)) checked.emplace_back("at most one value is decided");
-  if (!protocol.managed) checked.emplace_back("no client appears to be stuck while a majority is running");
+  if (!store::may_wait_for_one_node(protocol)) checked.emplace_back("no client appears to be stuck while a majority is running");
   std::string text = explore_paragraph("Checked in every state: " + listed(checked) + ".");
   if (search.cut_by_steps)
     text += explore_paragraph("Schedules of more than " + counted(request.bounds.steps, "step") + " were not tried; raise --steps.");
+  if (const store::Mutant* mutant = enabled_mutant(request.config); mutant != nullptr && mutant->breaks == kEventual.id) {
+    text += explore_paragraph("The bug " + std::string(mutant->name) +
+                              " violates eventual, which no schedule can show: in a finite schedule, a write that never arrives looks like "
+                              "one that is late. Use clio record, whose runs end with final reads.");
+  }
   return text + explore_paragraph("This does not prove that every operation terminates, and says nothing about larger runs.");
 }
 
@@ -80,8 +91,11 @@ std::string explored_failure(const FailingSchedule& failure, const Palette& pale
 nlohmann::ordered_json explored_bounds_json(const ExploreRequest& request) {
   const store::Bounds& bounds = request.bounds;
   nlohmann::ordered_json json;
-  for (const std::vector<store::Operation>& operations : bounds.clients)
-    json["operations"].push_back(joined(operations, "", [](store::Operation one) { return one == store::Operation::read ? "R" : "W"; }));
+  const auto letters = [&](store::Access one) {
+    const std::string letter = one.operation == store::Operation::read ? "R" : "W";
+    return request.config.workload.keys == 1 ? letter : letter + std::to_string(one.key);
+  };
+  for (const std::vector<store::Access>& operations : bounds.clients) json["operations"].push_back(joined(operations, "", letters));
   json["crashes"] = bounds.crashes;
   json["timeouts"] = bounds.timeouts;
   if (request.config.protocol->managed) {
@@ -118,7 +132,8 @@ std::string exploration_text(const ExploreRequest& request, const Explored& expl
   if (explored.failure) text += palette.bad(explored.failure->what);
   if (answer == Answer::satisfied) text += palette.good("no schedule within the bounds fails");
   if (answer == Answer::unknown) text += palette.doubtful("unknown");
-  text += '\n' + explore_paragraph("Clients: " + explored_clients(request) + ". They may contact any node.");
+  const char* nodes = store::clients_stay(request.config) ? "Each may choose any node, and stays there." : "They may contact any node.";
+  text += '\n' + explore_paragraph("Clients: " + explored_clients(request) + ". " + nodes);
   text += explore_paragraph("Bounds: " + explored_bounds(request));
   text += explore_paragraph("Searched: " + counted(search.states, "state") + " and " + counted(search.histories, "history") + " in " +
                             duration_text(explored.spent) + ".");

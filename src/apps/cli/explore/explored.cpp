@@ -32,7 +32,19 @@ std::string failure_shown(SearchEnd end, const FailingSchedule& replay) {
   return {};
 }
 
+store::Ordering ordering_needed_by(const std::vector<const Model*>& models) {
+  const bool timed = std::any_of(models.begin(), models.end(), [](const Model* model) { return model->needs_times; });
+  return timed ? store::Ordering::real_time : store::Ordering::session;
+}
+
 }  // namespace
+
+const store::Mutant* enabled_mutant(const store::RunConfig& config) {
+  for (const store::Mutant& mutant : config.protocol->mutants) {
+    if (mutant.name == config.options.mutant) return &mutant;
+  }
+  return nullptr;
+}
 
 FailingSchedule replay_failure(const ExploreRequest& request, const store::Exploration& search) {
   store::HandRun run(request.config);
@@ -89,7 +101,9 @@ Explored explore_schedules(const ExploreRequest& request, const Limits& limits) 
     held = std::max(held, so_far.bytes);
     return !budget.spent_now();
   };
-  explored.search = store::explore(request.config, request.bounds, acceptable, go_on);
+  store::Bounds bounds = request.bounds;
+  bounds.ordering = ordering_needed_by(request.models);
+  explored.search = store::explore(request.config, bounds, acceptable, go_on);
 
   if (!explored.reason.empty()) {  // the search has taken the unknown verdict for a violation
     explored.search.end = SearchEnd::stopped;

@@ -23,6 +23,9 @@ struct ExploreRequest {
 /// True if the protocol is for consensus: its clients propose values, and one value is decided. In other protocols, clients write values.
 [[nodiscard]] inline bool decides_once(const store::Entry& protocol) { return store::storing_step(protocol) == store::Step::What::propose; }
 
+/// Returns the deliberate bug that the configuration enables, or null if it enables none.
+[[nodiscard]] const store::Mutant* enabled_mutant(const store::RunConfig& config);
+
 /// A failing schedule (a sequence of steps, such as message deliveries and crashes), together with the results of replaying it step by
 /// step.
 struct FailingSchedule {

@@ -10,7 +10,7 @@ const STORE_HELP = [
 ];
 
 function modelOfRun({ start }) {
-  return start.model ?? "linearizable";
+  return start.model ?? STORE_PROTOCOLS.get(start.settings?.protocol)?.model ?? "linearizable";
 }
 
 /** Invariants, the simulator and the checker have names of their own for nodes, clients and proposals. This gives a text those of the scene. */

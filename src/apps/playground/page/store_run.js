@@ -82,7 +82,7 @@ function questionOfRun({ start, steps, position }) {
 /** A file for `clio record --scenario`: the steps up to the position, which expects what `answer` says of them. */
 function scenarioOfRun({ start, steps, position }, answer) {
   if (!steps) return start.source;
-  const decided = (answer.page?.models ?? []).filter(({ id, verdict }) => ["linearizable", "sequential"].includes(id) && ["satisfied", "violated"].includes(verdict));
+  const decided = (answer.page?.models ?? []).filter(({ id, verdict }) => ["linearizable", "sequential", modelOfRun({ start })].includes(id) && ["satisfied", "violated"].includes(verdict));
   const expect = { ...Object.fromEntries(decided.map(({ id, verdict }) => [id, verdict === "satisfied"])), invariants: !answer.broken, available: !answer.stuck };
   return JSON.stringify({ name: start.title, settings: start.settings, steps: steps.slice(0, position), expect }, null, 2) + "\n";
 }

@@ -56,11 +56,13 @@ class StoreScene {
   }
 
   clientCard({ name, waits, last, steps = {} }) {
-    const verbs = ["write", "propose", "read"].filter((verb) => steps[verb]?.some(Boolean)).map((verb) => {
-      const value = steps[verb].find(Boolean).split(" ")[3], said = value ? `${verb} ${value}` : verb;
-      return h("span", { class: "verb" }, `${said} at`, h("span", { class: "group" }, steps[verb].map((step, i) => {
+    // A request, such as "read" or "write k1", has a step or null for each node.
+    const verbs = Object.entries(steps).filter(([, atNodes]) => Array.isArray(atNodes)).map(([request, atNodes]) => {
+      const [verb, key] = request.split(" "), value = atNodes.find(Boolean).split(" ")[3];
+      const said = verb === "read" ? request : `${verb} ${value}${key ? ` to ${key}` : ""}`;
+      return h("span", { class: "verb" }, `${said} at`, h("span", { class: "group" }, atNodes.map((step, i) => {
         const node = this.answer.nodes[i].name;
-        return this.marking(this.button(`${name} ${verb} ${node}`, step, node, `${name}: ${said} at ${node}`), -1, i);
+        return this.marking(this.button(`${name} ${request} ${node}`, step, node, `${name}: ${said} at ${node}`), -1, i);
       })));
     });
     return h("article", { class: waits ? "client waits" : "client", "aria-label": name },

@@ -3,7 +3,7 @@
 const ABOUT_VIEWS = "If a node stops sending heartbeats, the manager creates a new view, which lists the members and names the primary.";
 const READS_CHOICE = { name: "reads", label: "Reads", options: [["primary", "at the primary"], ["any", "at any node"]] };
 
-/** `preset`: the settings that the protocol opens with. `choices(settings)`: what it offers besides the numbers of nodes and clients. */
+/** `preset`: the settings that the protocol opens with. `choices(settings)`: what it offers besides the numbers of nodes and clients. `model`: the verdict to show first. */
 const STORE_PROTOCOLS = new Map([
   ["primary-backup", {
     title: "Primary-backup", preset: { reads: "primary" }, choices: () => [READS_CHOICE],
@@ -12,6 +12,11 @@ const STORE_PROTOCOLS = new Map([
   ["async-primary-backup", {
     title: "Asynchronous primary-backup", preset: { reads: "any" }, choices: () => [READS_CHOICE],
     about: `The primary acknowledges a write immediately, and replicates it to the backups afterwards. ${ABOUT_VIEWS}`,
+  }],
+  ["causal", {
+    title: "Causal replication", preset: { clients: 3 }, model: "causal-convergent",
+    choices: () => [{ name: "reads", label: "Clients' nodes", usual: "sticky", options: [["sticky", "always the same"], ["any", "any"]] }],
+    about: "Every node accepts writes to the keys k0 and k1, and responds immediately. A node applies another node's write once it has all the writes that this one depends on. Of two writes to one key, the one with the higher timestamp wins.",
   }],
   ["quorum", {
     title: "Quorums", preset: {},
