@@ -13,7 +13,7 @@ std::string_view name_of(Protocol protocol) {
   return std::array{"http", "lines", "resp", "command"}.at(static_cast<std::size_t>(protocol));
 }
 
-std::string_view name_of(Readers readers) { return std::array{"any", "primary"}.at(static_cast<std::size_t>(readers)); }
+std::string_view name_of(Readers readers) { return std::array{"any", "primary", "sticky"}.at(static_cast<std::size_t>(readers)); }
 
 std::string name_of(Meaning meaning) {
   return std::array{"acknowledged", "value", "missing", "swapped", "mismatch", "rejected", "unknown"}.at(static_cast<std::size_t>(meaning));
@@ -33,8 +33,14 @@ void expect_valid(const Api& api, Rules rules, const std::function<std::string(c
     if (api.protocol != Protocol::http) throw WrongMember{spelt("headers") + " is only allowed with the protocol \"http\""};
     if (!is_header(header)) throw WrongMember{spelt("headers") + " must be one line such as \"Accept: application/json\""};
   }
-  if (api.reads == Readers::primary && !chooses_node(api))
-    throw WrongMember{spelt("reads") + " is \"primary\", so each command must name one node, with {address} or {port}"};
+  if (api.reads != Readers::any && !chooses_node(api)) {
+    throw WrongMember{spelt("reads") + " is \"" + std::string(name_of(api.reads)) +
+                      "\", so each command must name one node, with {address} or {port}"};
+  }
+  if (!api.token.empty() && !sends_token(api)) {
+    throw WrongMember{spelt("token") + " needs {token} in a request or a header, as in 'GET /kv/{key} {\"" + api.token +
+                      "\": {token}}' or 'Cookie: " + api.token + "={token}'"};
+  }
   for (const Meaning meaning : {Meaning::acknowledged, Meaning::value, Meaning::swapped}) {
     const bool is_needed = rules == Rules::required && (meaning != Meaning::swapped || !api.cas.empty());
     if (is_needed && api.rules_for(meaning).empty())
@@ -56,6 +62,8 @@ Api api_in(Members members, Rules rules) {
   api.timeout = std::chrono::milliseconds(members.number("timeout_ms", 1, kTimeoutMax.count(), api.timeout.count()));
   for (const Meaning meaning : kMeanings) api.rules[meaning] = members.texts(name_of(meaning));
   api.reads = members.choice("reads", kReaders, std::optional(Readers::any));
+  api.token = members.text("token");
+  api.varies = members.texts("varies");
   members.nothing_else();
   expect_valid(api, rules, [&](const std::string& field) { return members.path(field); });
   return api;
@@ -67,6 +75,8 @@ nlohmann::ordered_json json_of(const Api& api) {
   if (!api.headers.empty()) json["headers"] = api.headers;
   if (!api.addresses.empty()) json["addresses"] = api.addresses;
   if (api.reads != Readers::any) json["reads"] = name_of(api.reads);
+  if (!api.token.empty()) json["token"] = api.token;
+  if (!api.varies.empty()) json["varies"] = api.varies;
   if (api.timeout != Api().timeout) json["timeout_ms"] = api.timeout.count();
   for (const auto& [meaning, patterns] : api.rules) {
     if (!patterns.empty()) json[name_of(meaning)] = patterns;

@@ -23,9 +23,10 @@ inline constexpr const char* kOtherProtocols =
     "For gRPC or a binary protocol, run the store's client program with --api command (docs/try.md), or write a client "
     "(docs/own-server.md)";
 
-/// Which nodes get the reads. The primary is a node that acknowledges a write just before and just after the read.
-enum class Readers : std::uint8_t { any, primary };
-inline constexpr std::array kReaders{Readers::any, Readers::primary};
+/// Which nodes get the reads. The primary is a node that acknowledges a write just before and just after the read. A sticky client stays
+/// at one node.
+enum class Readers : std::uint8_t { any, primary, sticky };
+inline constexpr std::array kReaders{Readers::any, Readers::primary, Readers::sticky};
 [[nodiscard]] std::string_view name_of(Readers readers);
 
 /// What a response means if it matches a rule. A rule is a pattern for the text of a response (pattern.hpp).
@@ -35,7 +36,7 @@ enum class Meaning : std::uint8_t {
   missing,       ///< the key has no value
   swapped,       ///< the compare-and-set has succeeded
   mismatch,      ///< the compare-and-set found a different value
-  rejected,      ///< an expected error: the outcome is unknown, as if no rule matched, but Clio does not warn about it
+  rejected,      ///< an expected error: the outcome is unknown, but Clio does not warn about it; a sticky client tries another node
   unknown        ///< the outcome is unknown, even if another rule also matches
 };
 inline constexpr std::array kMeanings{Meaning::acknowledged, Meaning::value,    Meaning::missing, Meaning::swapped,
@@ -53,6 +54,8 @@ struct Api {
   std::chrono::milliseconds timeout{1000};      ///< the timeout of each operation
   std::map<Meaning, std::vector<std::string>> rules = {};
   Readers reads = Readers::any;
+  std::string token = {};                ///< the field of a response that the client sends back as {token} (response_fields.hpp)
+  std::vector<std::string> varies = {};  ///< further fields that are removed from a response before the rules see it
 
   [[nodiscard]] std::vector<std::string> rules_for(Meaning meaning) const;
 };

@@ -1,11 +1,16 @@
 // An update is sent at most once, because a rejected one may still take effect. A rejection or a redirect only selects the node of the
 // next update. A read has no effect, so it tries each node.
 //
-// Tested by tests/simulator/api/try_test.py.
+// A sticky client must never be the reason for an anomaly. It leaves its node only after a response that matches a rule for rejections,
+// and if its reads have to move, it becomes a new session.
+//
+// Tested by tests/simulator/api/try_test.py and causal_test.py.
 #include "src/simulator/api/client.hpp"
 
+#include <algorithm>
 #include <istream>
 #include <ostream>
+#include <thread>
 
 #include "base/json/shallow_json.hpp"
 #include "base/text/utf8.hpp"
@@ -43,7 +48,16 @@ class BuiltInClient {
     }
     next_id_ = asked.at("id").get<std::uint64_t>() * kRequestsOfOperationMax;
     end_ = std::chrono::steady_clock::now() + api_.timeout;
-    return request.kind == Kind::read && api_.reads == Readers::primary ? read_at_primary(request) : carry_out(request);
+    const auto node = asked.contains("node") ? std::optional(asked["node"].get<std::size_t>() % addresses_.size()) : std::nullopt;
+    switch (api_.reads) {
+      case Readers::primary: return request.kind == Kind::read ? read_at_primary(request) : carry_out(request);
+      case Readers::any: return node ? answer_for(request, send_when_up(request, *node), *node) : carry_out(request);
+      case Readers::sticky: break;
+    }
+    if (node && node != home_) home_ = writer_ = *node;
+    Json answer = request.kind == Kind::read ? read_at_home(request) : update_from_home(request);
+    has_past_ = has_past_ || answer["status"] == "ok";
+    return answer;
   }
 
  private:
@@ -53,7 +67,48 @@ class BuiltInClient {
     request.id = next_id_++;
     request.client = client_id_;
     const auto silence = [&](const Response& so_far) { return rules_.silence_after(request, so_far); };
-    return send_request(api_, request, {addresses_, node}, left, silence);
+    request.token = token_;
+    Response response = send_request(api_, request, {addresses_, node}, left, silence);
+    // With an error, a node that is behind may return its own, older token.
+    if (response.token && rules_.interpret(request, response).meaning.value_or(Meaning::unknown) < Meaning::rejected)
+      token_ = *response.token;
+    return response;
+  }
+
+  /// Waits while the node is down.
+  Response send_when_up(const Request& request, std::size_t node) {
+    using namespace std::chrono_literals;
+    const std::uint64_t id = next_id_;
+    for (auto pause = 1ms;; pause = std::min(2 * pause, api_.timeout / 10)) {
+      Response response = send(request, node);
+      if (response.state != Response::State::unsent) return response;
+      next_id_ = id;
+      std::this_thread::sleep_for(pause);
+      if (!has_time()) return response;
+    }
+  }
+
+  [[nodiscard]] bool is_rejected(const Request& request, const Response& response) const {
+    return rules_.interpret(request, response).meaning == Meaning::rejected;
+  }
+
+  Json read_at_home(const Request& request) {
+    for (std::size_t tries = 1;; ++tries) {
+      const Response response = send_when_up(request, home_);
+      Json answer = answer_for(request, response, home_);
+      if (!is_rejected(request, response)) return answer;
+      home_ = writer_ = successor_of(home_, response);
+      if (std::exchange(has_past_, false)) answer["ends_session"] = true;
+      answer["status"] = "fail";
+      if (answer.contains("ends_session") || tries == addresses_.size()) return answer;
+    }
+  }
+
+  Json update_from_home(const Request& request) {
+    const std::size_t node = writer_;
+    const Response response = node == home_ ? send_when_up(request, node) : send(request, node);
+    if (is_rejected(request, response) || (node != home_ && !response.has_arrived())) writer_ = successor_of(node, response);
+    return answer_for(request, response, node);
   }
 
   [[nodiscard]] bool has_time() const { return end_ - std::chrono::steady_clock::now() > api_.timeout / 10; }
@@ -130,12 +185,15 @@ class BuiltInClient {
   const Api& api_;
   const RuleSet rules_;
   const std::vector<std::string>& addresses_;
-  const std::size_t client_id_, home_;
+  const std::size_t client_id_;
+  std::size_t home_;
   std::size_t writer_;  ///< the node of the next update
   std::size_t reads_ = 0;
   std::uint64_t next_id_ = 0;
   std::chrono::steady_clock::time_point end_;  ///< of the current operation
+  Json token_;
   bool writer_has_served_ = false, has_other_object_ = false;
+  bool has_past_ = false;  ///< true if an operation of a sticky client's present session has succeeded
 };
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include <thread>
 
 #include "base/sockets/timed_socket.hpp"
+#include "src/simulator/api/response_fields.hpp"
 #include "src/simulator/runtime/client_process.hpp"
 #include "src/support/text/request_text.hpp"
 #include "src/support/text/secrets.hpp"
@@ -63,7 +64,7 @@ Response run_command(const std::string& command, std::chrono::milliseconds timeo
   return response_of_command(ending.number, output, output_of(process->errors(), Deadline(timeout)));
 }
 
-Response exchange(Protocol protocol, const std::string& sent, const std::string& address, std::chrono::milliseconds timeout,
+Response exchange(const Api& api, const std::string& sent, const std::string& address, std::chrono::milliseconds timeout,
                   const Silence& silence) try {
   const Deadline deadline(timeout);
   systems::TimedSocket socket(address, static_cast<int>(timeout.count() / 2));  // that leaves time for another node
@@ -77,7 +78,7 @@ Response exchange(Protocol protocol, const std::string& sent, const std::string&
   for (;;) {
     const std::optional<std::size_t> size = deadline.left().count() > 0 ? socket.try_receive(buffer) : std::nullopt;
     bytes.append(buffer.data(), size.value_or(0));
-    Response response = parse_response(protocol, bytes, size == 0U);
+    Response response = with_fields_set_aside(parse_response(api.protocol, bytes, size == 0U), api);
     if (response.state == State::incomplete) {
       if (!size) return {State::incomplete, bytes.empty() ? "no response in time" : "no complete response in time"};
       if (size == 0U)
@@ -85,7 +86,7 @@ Response exchange(Protocol protocol, const std::string& sent, const std::string&
                 "the server closed the connection " + std::string(bytes.empty() ? "without a response" : "during its response")};
       continue;
     }
-    const bool may_continue = protocol == Protocol::lines && response.has_arrived() && size > 0U;
+    const bool may_continue = api.protocol == Protocol::lines && response.has_arrived() && size > 0U;
     const std::chrono::milliseconds wait = may_continue ? std::min(silence(response), deadline.left()) : std::chrono::milliseconds(0);
     if (wait.count() <= 0) return response;
     socket.start_timeout(wait);
@@ -100,8 +101,8 @@ Response send_request(const Api& api, const Request& request, const Target& targ
                       const Silence& silence) {
   const std::optional<std::string> sent = bytes_of(api, request, target);
   if (!sent) return {State::unsent, "the lines protocol does not support a key with a space or a control character"};
-  Response response =
-      api.protocol == Protocol::command ? run_command(*sent, timeout) : exchange(api.protocol, *sent, target.address(), timeout, silence);
+  Response response = api.protocol == Protocol::command ? with_fields_set_aside(run_command(*sent, timeout), api)
+                                                        : exchange(api, *sent, target.address(), timeout, silence);
   // A response may repeat the value of a variable, and may become a rule in a saved gate.
   Secrets variables;
   for (const auto& [name, value] : variables_in(template_for(api, request.kind) + joined(api.headers, "")))

@@ -14,8 +14,10 @@
 #include <set>
 
 #include "base/text/shell_word.hpp"
+#include "src/simulator/api/changing_fields.hpp"
 #include "src/simulator/api/questions.hpp"
 #include "src/simulator/api/resemblance.hpp"
+#include "src/simulator/api/response_fields.hpp"
 #include "src/simulator/api/rules.hpp"
 #include "src/simulator/run/coverage.hpp"
 #include "src/support/text/regex.hpp"
@@ -54,6 +56,10 @@ class Learner {
 
   Api learnt() {
     if (std::ranges::none_of(all_, [](const Observation& one) { return one.phase == Phase::main; })) ask_about_warm_up();
+    if (!api_.token.empty() && std::ranges::none_of(all_, [](const Observation& one) { return one.response.token.has_value(); })) {
+      throw Question{"--token is " + shell_quoted(api_.token) + ", but no response has a JSON field, header or cookie of that name. " +
+                     "The last responses to a write were" + last_responses(all_, Kind::write)};
+    }
     std::optional<std::string> last_question;
     try {
       learn_all();
@@ -342,15 +348,28 @@ class Learner {
     return joined(rules, " ", [&](const std::string& rule) { return option(meaning, rule); });
   }
 
-  /// The gate does not warn about these responses.
+  /// True if the node has never served this kind of request, as is usual for a follower.
+  [[nodiscard]] bool is_rejected_by_role(const Observation* rejected, const RuleSet& rules) const {
+    const auto is_served = [&](const Observation& one) {
+      return one.node == rejected->node && one.request.kind == rejected->request.kind &&
+             rules.interpret(one.request, one.response).meaning.value_or(Meaning::unknown) < Meaning::rejected;
+    };
+    return rejected->phase == Phase::main && rejected->request.kind != Kind::cas && std::ranges::none_of(all_, is_served);
+  }
+
+  /// The gate does not warn about these responses. A sticky client leaves its node after a rejection, so for such a client, any other
+  /// response only means that the outcome is unknown.
   void list_rejections() {
     constexpr std::size_t kRejectionsMax = 12;
     const RuleSet rules(api_);
+    const bool is_sticky = api_.reads == Readers::sticky;
+    const auto is_by_role = [&](const Observation* one) { return is_rejected_by_role(one, rules); };
     Observations doubtful;
     for (const Observation& one : all_) {
       const Interpretation found = rules.interpret(one.request, one.response);
       const bool needs_rule = !found.unmatched.empty() || (api_.protocol == Protocol::lines && !found.meaning && one.response.lines != 1);
-      if (needs_rule && (one.phase == Phase::main || found.changed_field.empty())) doubtful.push_back(&one);
+      const bool sends_away = is_sticky && !found.meaning && is_by_role(&one);
+      if (sends_away || (needs_rule && (one.phase == Phase::main || found.changed_field.empty()))) doubtful.push_back(&one);
     }
     const Observations values = with_meaning(Kind::read, Meaning::value);
     std::set<std::string> patterns;
@@ -367,6 +386,8 @@ class Learner {
       const Observation& sample = *shape.seen.front();
       if (rules.may_be_success(shape.kind, masked(sample.response.text, sample.request.key), sample.response)) {
         if (sample.phase == Phase::main) api_.rules[Meaning::unknown].push_back(shape.text());  // the user's own rules have left it out
+      } else if (is_sticky && std::ranges::none_of(shape.seen, is_by_role)) {
+        api_.rules[Meaning::unknown].push_back(shape.text());
       } else if (patterns.size() < kRejectionsMax) {
         patterns.insert(shape.text());
       }
@@ -383,7 +404,7 @@ class Learner {
 
 }  // namespace
 
-Result<Api, Question> learn_rules(Api api, std::vector<Observation> observations, const Hints& hints) try {
+Result<Learnt, Question> learn_rules(Api api, std::vector<Observation> observations, const Hints& hints) try {
   std::set<std::size_t> writers;
   for (const Observation& one : observations) {
     if (one.effect != Effect::none) writers.insert(one.node);
@@ -392,7 +413,10 @@ Result<Api, Question> learn_rules(Api api, std::vector<Observation> observations
     return one.phase == Phase::main && one.request.kind == Kind::read && !writers.contains(one.node);
   };
   if (api.reads == Readers::primary) std::erase_if(observations, is_follower_read);
-  return Learner(std::move(api), observations, hints).learnt();
+  const ChangingFields changing = changing_fields(observations, hints.varying_fields);
+  api.varies = changing.compound;
+  for (Observation& one : observations) one.response = with_fields_set_aside(std::move(one.response), {.varies = api.varies});
+  return Learnt{Learner(api, observations, hints).learnt(), api.token.empty() ? changing.likely_token : ""};
 } catch (const Question& question) {
   return Unexpected(question);
 }

@@ -21,8 +21,13 @@ struct Hints {
   bool no_missing = false;  ///< if true, no rule is learnt for responses that mean "key not found"
 };
 
+struct Learnt {
+  Api api;
+  std::string likely_token;  ///< a field of the responses that may be a token, if the Api has none
+};
+
 /// Infers response rules from the observations that probe() returned, and adds them to `api`. If `api` already has rules for a Meaning,
 /// they are kept and none are added. The function never guesses: if a response is ambiguous, it returns a Question.
-[[nodiscard]] Result<Api, Question> learn_rules(Api api, std::vector<Observation> observations, const Hints& hints);
+[[nodiscard]] Result<Learnt, Question> learn_rules(Api api, std::vector<Observation> observations, const Hints& hints);
 
 }  // namespace clio::api

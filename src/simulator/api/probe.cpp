@@ -148,6 +148,7 @@ class Probe {
   void begin_key() {
     key_ = "k" + std::to_string(keys_++);
     context_ = {.phase = context_.phase};
+    token_ = nullptr;
   }
 
   /// True if it has taken effect.
@@ -206,7 +207,9 @@ class Probe {
     if (one.node_name.empty()) one.node_name = addresses_[node];
     one.request.id = seen_.size();
     one.request.client = 1 + keys_ % kClients;  // a response that repeats the id must show that it varies
+    one.request.token = token_;
     one.response = send_request(api_, one.request, {addresses_, node}, timeout_, silence);
+    if (one.response.token) token_ = *one.response.token;
     one.took = std::chrono::ceil<std::chrono::milliseconds>(last_bytes.value_or(Clock::now()) - begin);
     timeouts = one.took >= timeout_ && context_.phase == Phase::main ? timeouts + 1 : 0;
     return one.response;
@@ -220,6 +223,7 @@ class Probe {
   std::vector<Observation> seen_;
   Observation context_;  ///< what is known about `key_`
   std::string key_;
+  nlohmann::ordered_json token_;  ///< each key has a client of its own
   std::int64_t keys_ = 0, values_ = 0;
   std::size_t writer_ = 0;  ///< the node that accepted the last write of the warm-up
   std::chrono::milliseconds timeout_ = kTimeout;

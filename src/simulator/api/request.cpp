@@ -11,15 +11,17 @@
 #include "base/json/shallow_json.hpp"
 #include "base/text/percent.hpp"
 #include "base/text/shell_word.hpp"
+#include "src/support/text/regex.hpp"
 #include "src/support/text/replace_all.hpp"
 #include "src/support/text/request_text.hpp"
 
 namespace clio::api {
 namespace {
 
-using Escape = std::string (*)(const std::string&);
+constexpr const char* kToken = "{token}";
 
-std::string unescaped(const std::string& text) { return text; }
+/// How the text around a placeholder encodes strings.
+enum class Encoding : std::uint8_t { none, percent, json };
 
 std::string json_escaped(const std::string& text) {
   const std::string quoted = nlohmann::json(text).dump();
@@ -28,34 +30,50 @@ std::string json_escaped(const std::string& text) {
 
 using Placeholders = std::map<std::string, std::string, std::less<>>;
 
-Placeholders placeholders_of(const Request& request) {
+/// Without Api::token, "{token}" is ordinary text.
+Placeholders placeholders_of(const Api& api, const Request& request) {
   const std::string value = std::to_string(kValueBase + request.value), expected = std::to_string(kValueBase + request.expected);
-  return {{"{key}", request.key},
-          {"{value}", value},
-          {"{expected}", expected},
-          {"{key64}", base64_of(request.key)},
-          {"{value64}", base64_of(value)},
-          {"{expected64}", base64_of(expected)},
-          {"{length}", std::to_string(value.size())},
-          {"{request_id}", std::to_string(request.id)},
-          {"{client_id}", std::to_string(request.client)}};
+  Placeholders values{{"{key}", request.key},
+                      {"{value}", value},
+                      {"{expected}", expected},
+                      {"{key64}", base64_of(request.key)},
+                      {"{value64}", base64_of(value)},
+                      {"{expected64}", base64_of(expected)},
+                      {"{length}", std::to_string(value.size())},
+                      {"{request_id}", std::to_string(request.id)},
+                      {"{client_id}", std::to_string(request.client)}};
+  if (!api.token.empty()) values[kToken] = request.token.is_string() ? request.token.get<std::string>() : request.token.dump();
+  return values;
 }
 
-/// `escape` gets the text so far and the text to insert. Inserted text is not searched for placeholders again.
-template <class EscapeAfter>
-std::string filled_with(std::string_view text, Placeholders values, const EscapeAfter& escape) {
+/// `escape` gets the text so far, the placeholder and its value. Inserted text is not searched for placeholders again.
+template <class Escape>
+std::string filled_with(std::string_view text, Placeholders values, const Escape& escape) {
   for (const auto& [name, value] : variables_in(text)) values[std::string(kVariablePlaceholder) + name + "}"] = value.value_or("0");
   std::string result;
   while (!text.empty()) {
     const auto found = values.find(text.substr(0, text.find('}') + 1));
-    result += found == values.end() ? std::string(1, text.front()) : escape(result, found->second);
+    result += found == values.end() ? std::string(1, text.front()) : escape(result, found->first, found->second);
     text.remove_prefix(found == values.end() ? 1 : found->first.size());
   }
   return result;
 }
 
-std::string filled(std::string_view text, const Request& request, Escape escape) {
-  return filled_with(text, placeholders_of(request), [&](const std::string&, const std::string& inserted) { return escape(inserted); });
+/// As long as the client has no token, a query, a form or a list of cookies omits its "name={token}".
+std::string without_absent_token(const std::string& text, const Api& api, const Request& request) {
+  if (api.token.empty() || !request.token.is_null()) return text;
+  static const Regex kPair(R"([\w.-]+=\{token\}(&|; *)|[?&;]? *[\w.-]+=\{token\}$)");
+  return kPair.replaced_in(text, "");
+}
+
+/// In JSON, the token is a whole value, whether or not the template has quotation marks around it.
+std::string filled(std::string text, const Api& api, const Request& request, Encoding encoding) {
+  if (encoding == Encoding::percent) text = without_absent_token(text, api, request);
+  if (encoding == Encoding::json && !api.token.empty()) replace_all(text, R"("{token}")", kToken);
+  return filled_with(text, placeholders_of(api, request), [&](const std::string&, const std::string& name, const std::string& value) {
+    if (encoding == Encoding::json) return name == kToken ? request.token.dump() : json_escaped(value);
+    return encoding == Encoding::percent ? percent_encoded(value) : value;
+  });
 }
 
 /// Returns the quotation mark that is open at the end of this part of a shell command, or "".
@@ -74,17 +92,18 @@ std::string open_quote(const std::string& command) {
   return open == 0 ? "" : std::string(1, open);
 }
 
-std::string command_line(const std::string& text, const Request& request, const Target& target) {
+std::string command_line(const Api& api, const Request& request, const Target& target) {
   const std::string& address = target.address();
-  Placeholders values = placeholders_of(request);
+  Placeholders values = placeholders_of(api, request);
   values["{address}"] = address;
   values["{host}"] = address.substr(0, address.rfind(':'));
   values["{port}"] = address.substr(address.rfind(':') + 1);
-  values["{addresses}"] = joined(target.addresses, ",");
-  return filled_with(text, values, [](const std::string& before, const std::string& inserted) {
-    const std::string word = shell_quoted(inserted);
-    return word == inserted ? word : open_quote(before) + word + open_quote(before);
-  });
+  values["{addresses}"] = api.reads == Readers::sticky ? address : joined(target.addresses, ",");
+  return filled_with(template_for(api, request.kind), values,
+                     [](const std::string& before, const std::string&, const std::string& inserted) {
+                       const std::string word = shell_quoted(inserted);
+                       return word == inserted ? word : open_quote(before) + word + open_quote(before);
+                     });
 }
 
 struct HttpTemplate {
@@ -94,22 +113,34 @@ struct HttpTemplate {
   }
 
   [[nodiscard]] bool has_json() const {
-    const bool begins_with_placeholder =
-        body.starts_with("{key") || body.starts_with("{value") || body.starts_with("{expected") || body.starts_with(kVariablePlaceholder);
+    const bool begins_with_placeholder = body.starts_with("{key") || body.starts_with("{value") || body.starts_with("{expected") ||
+                                         body.starts_with(kToken) || body.starts_with(kVariablePlaceholder);
     return !begins_with_placeholder && body.find_first_of("{[\"") == 0;
   }
   [[nodiscard]] bool has_form() const { return !has_json() && body.find('=') != std::string::npos && body.find(' ') == std::string::npos; }
-  [[nodiscard]] std::string body_for(const Request& request) const {
-    return filled(body, request, has_json() ? json_escaped : has_form() ? percent_encoded : unescaped);
+  [[nodiscard]] std::string body_for(const Api& api, const Request& request) const {
+    return filled(body, api, request, has_json() ? Encoding::json : has_form() ? Encoding::percent : Encoding::none);
   }
 
   std::string method, path, body;
 };
 
+/// Returns the header with its line break, or "" if it would carry a token that the client does not have yet.
+std::string header_line(const std::string& header, const Api& api, const Request& request) {
+  const std::string text = without_absent_token(header, api, request);
+  const bool lacks_token = !api.token.empty() && request.token.is_null() && text.find(kToken) != std::string::npos;
+  if (lacks_token || (text != header && text.ends_with(':'))) return "";
+  const auto as_one_line = [](const std::string&, const std::string& name, const std::string& value) {
+    const bool is_verbatim = name == kToken || name.starts_with(kVariablePlaceholder);
+    return is_verbatim ? value.substr(0, value.find_first_of("\r\n")) : percent_encoded(value);
+  };
+  return filled_with(text, placeholders_of(api, request), as_one_line) + "\r\n";
+}
+
 std::string http_request(const Api& api, const Request& request, const std::string& address) {
   const HttpTemplate parts(template_for(api, request.kind));
-  const std::string body = parts.body_for(request);
-  std::string head = parts.method + " " + filled(parts.path, request, percent_encoded) + " HTTP/1.1\r\n";
+  const std::string body = parts.body_for(api, request);
+  std::string head = parts.method + " " + filled(parts.path, api, request, Encoding::percent) + " HTTP/1.1\r\n";
   const auto add_default = [&](const std::string& name, const std::string& value) {
     const auto overrides = [&](const std::string& header) { return boost::istarts_with(header, name + ":"); };
     if (std::ranges::none_of(api.headers, overrides)) head += name + ": " + value + "\r\n";
@@ -122,22 +153,17 @@ std::string http_request(const Api& api, const Request& request, const std::stri
                                 : parts.has_form() ? "application/x-www-form-urlencoded"
                                                    : "text/plain");
   if (!body.empty() || parts.method != "GET") add_default("Content-Length", std::to_string(body.size()));
-  Placeholders encoded = placeholders_of(request);
-  for (auto& [name, value] : encoded) value = percent_encoded(value);
-  const auto as_one_line = [](const std::string&, const std::string& inserted) {
-    return inserted.substr(0, inserted.find_first_of("\r\n"));
-  };
-  for (const std::string& header : api.headers) head += filled_with(header, encoded, as_one_line) + "\r\n";
+  for (const std::string& header : api.headers) head += header_line(header, api, request);
   return head + "\r\n" + body;
 }
 
 /// A request is an array of bulk strings. Double quotes keep words of the template together.
-std::string resp_request(const std::string& text, const Request& request) {
-  std::istringstream in(text);
+std::string resp_request(const Api& api, const Request& request) {
+  std::istringstream in(template_for(api, request.kind));
   std::string words;
   std::size_t count = 0;
   for (std::string word; in >> std::quoted(word); ++count) {
-    word = filled(word, request, unescaped);
+    word = filled(word, api, request, Encoding::none);
     words += "$" + std::to_string(word.size()) + "\r\n" + word + "\r\n";
   }
   return "*" + std::to_string(count) + "\r\n" + words;
@@ -151,7 +177,7 @@ std::optional<std::string> line_request(const Api& api, const Request& request) 
   replace_all(text, "\\r", "\r");
   replace_all(text, "\\n", "\n");
   if (!text.ends_with('\n')) text += (api.write + api.read).find("\\r\\n") == std::string::npos ? "\n" : "\r\n";
-  return filled(text, request, is_json ? json_escaped : unescaped);
+  return filled(text, api, request, is_json ? Encoding::json : Encoding::none);
 }
 
 }  // namespace
@@ -194,14 +220,17 @@ std::optional<std::string> lack_of_template(const Api& api, Kind kind) {
                "METHOD /PATH [BODY] without a host, such as 'PUT /kv/{key} {value}'. For lines of text or Redis commands, choose "
                "the protocol 'lines' or 'resp'. ") +
            kOtherProtocols;
-  if (parts.has_json() && parse_shallow<nlohmann::json>(parts.body_for({kind, "k0", 1, 2}), nullptr, false).is_discarded())
+  if (parts.has_json() && parse_shallow<nlohmann::json>(parts.body_for(api, {kind, "k0", 1, 2}), nullptr, false).is_discarded())
     return R"(a body that is valid JSON, such as {"key": "{key}", "value": "{value}"})";
   return std::nullopt;
 }
 
+bool sends_token(const Api& api) { return (api.write + api.read + api.cas + joined(api.headers, "")).find(kToken) != std::string::npos; }
+
 bool chooses_node(const Api& api) {
-  const auto names_node = [](const std::string& command) {
+  const auto names_node = [&](const std::string& command) {
     const auto is_in_command = [&](const char* placeholder) { return command.find(placeholder) != std::string::npos; };
+    if (api.reads == Readers::sticky && is_in_command("{addresses}")) return true;  // the list then has only the client's own node
     return command.empty() || std::ranges::any_of(std::array{"{address}", "{host}", "{port}"}, is_in_command);
   };
   return api.protocol != Protocol::command || std::ranges::all_of(std::array{api.write, api.read, api.cas}, names_node);
@@ -209,9 +238,9 @@ bool chooses_node(const Api& api) {
 
 std::optional<std::string> bytes_of(const Api& api, const Request& request, const Target& target) {
   switch (api.protocol) {
-    case Protocol::command: return command_line(template_for(api, request.kind), request, target);
+    case Protocol::command: return command_line(api, request, target);
     case Protocol::http: return http_request(api, request, target.address());
-    case Protocol::resp: return resp_request(template_for(api, request.kind), request);
+    case Protocol::resp: return resp_request(api, request);
     case Protocol::lines: break;
   }
   return line_request(api, request);

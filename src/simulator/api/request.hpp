@@ -22,6 +22,7 @@ struct Request {
   std::int64_t value = 0, expected = 0;
   std::uint64_t id = 1;  ///< unique within a run, and higher than that of the client's earlier requests
   std::size_t client = 1;
+  nlohmann::ordered_json token = nullptr;  ///< from the client's last response that had one
 };
 
 /// The node that gets a request, as an index into the addresses of all nodes.
@@ -38,6 +39,8 @@ struct Target {
 [[nodiscard]] const std::string& template_for(const Api& api, Kind kind);
 /// Returns nullopt if the request template for `kind` is valid. Otherwise returns what was expected, such as "a template with {key}".
 [[nodiscard]] std::optional<std::string> lack_of_template(const Api& api, Kind kind);
+/// True if a template or a header contains {token}.
+[[nodiscard]] bool sends_token(const Api& api);
 /// False if a command leaves the choice of the node to the client program.
 [[nodiscard]] bool chooses_node(const Api& api);
 /// Returns the bytes to send, or the command to run. Returns nullopt if the protocol cannot encode the key (for example, Protocol::lines

@@ -20,24 +20,6 @@ namespace {
 
 using State = Response::State;
 
-/// Whitespace becomes single spaces. Control characters and bytes that are not UTF-8 are written like <00>.
-std::string one_line(std::string_view bytes) {
-  const nlohmann::json json = parse_shallow<nlohmann::json>(bytes, nullptr, false);
-  const std::string source = json.is_structured() ? json.dump() : std::string(bytes);
-  const bool is_utf8 = !first_invalid_utf8(source);
-  std::string text;
-  for (const unsigned char c : source) {
-    if (c == ' ' || c == '\t' || c == '\r' || c == '\n') {
-      if (!text.empty() && text.back() != ' ') text += ' ';
-    } else if (c < ' ' || c == 0x7f || (c > 0x7f && !is_utf8)) {
-      text += "<" + hex_digits(c, 2) + ">";
-    } else {
-      text += static_cast<char>(c);
-    }
-  }
-  return text.erase(text.find_last_not_of(' ') + 1);
-}
-
 /// Web frameworks add these headers by themselves, so they say nothing about an operation. A hyphen at an end stands for any text.
 bool is_routine_header(const std::string& name) {
   static constexpr std::array kNames{"-Correlation-Id",
@@ -104,15 +86,16 @@ Response parse_http(std::string_view bytes, bool is_closed) {
     }
     if (!parser->is_done() && !(is_closed && parser->is_header_done() && parser->need_eof())) return {};
   }
-  std::set<std::string> headers;
+  Response response{.state = parser->is_done() ? State::framed : State::unframed, .body = parser->get().body()};
+  std::set<std::string> shown;
   for (const auto& header : parser->get()) {
-    const std::string name(header.name_string());
-    if (!is_routine_header(name)) headers.insert(one_line(name + ": " + std::string(header.value())));
+    const auto& [name, value] = response.headers.emplace_back(header.name_string(), header.value());
+    if (!is_routine_header(name)) shown.insert(one_line(std::string(name).append(": ").append(value)));
   }
-  const std::string body = one_line(parser->get().body());
-  return {parser->is_done() ? State::framed : State::unframed, std::to_string(parser->get().result_int()) +
-                                                                   (headers.empty() ? "" : " (" + joined(headers, "; ") + ")") +
-                                                                   (body.empty() ? "" : " " + body)};
+  const std::string body = one_line(response.body);
+  response.text = std::to_string(parser->get().result_int()) + (shown.empty() ? "" : " (" + joined(shown, "; ") + ")") +
+                  (body.empty() ? "" : " " + body);
+  return response;
 }
 
 /// RESP2, which a server speaks until the client sends HELLO. Only the end of the reply has to be found.
@@ -137,19 +120,37 @@ Response parse_resp(std::string_view bytes) {
 
 }  // namespace
 
+std::string one_line(std::string_view bytes) {
+  const nlohmann::json json = parse_shallow<nlohmann::json>(bytes, nullptr, false);
+  const std::string source = json.is_structured() ? json.dump() : std::string(bytes);
+  const bool is_utf8 = !first_invalid_utf8(source);
+  std::string text;
+  for (const unsigned char c : source) {
+    if (c == ' ' || c == '\t' || c == '\r' || c == '\n') {
+      if (!text.empty() && text.back() != ' ') text += ' ';
+    } else if (c < ' ' || c == 0x7f || (c > 0x7f && !is_utf8)) {
+      text += "<" + hex_digits(c, 2) + ">";
+    } else {
+      text += static_cast<char>(c);
+    }
+  }
+  return text.erase(text.find_last_not_of(' ') + 1);
+}
+
 Response parse_response(Protocol protocol, std::string_view bytes, bool is_closed) {
   if (bytes.size() > kResponseBytesMax) return {State::malformed, "the response is larger than 16 KiB"};
   if (bytes.empty()) return {};
   if (protocol == Protocol::http) return parse_http(with_strict_head(bytes), is_closed);
   if (protocol == Protocol::resp) return parse_resp(bytes);
-  return {State::unframed, one_line(bytes), bytes.ends_with('\n') ? static_cast<std::size_t>(std::ranges::count(bytes, '\n')) : 0};
+  const std::size_t lines = bytes.ends_with('\n') ? static_cast<std::size_t>(std::ranges::count(bytes, '\n')) : 0;
+  return {.state = State::unframed, .text = one_line(bytes), .lines = lines, .body = std::string(bytes)};
 }
 
 Response response_of_command(int exit_status, const std::string& output, const std::string& errors) {
   if (output.size() + errors.size() > kResponseBytesMax) return {State::malformed, "the response is larger than 16 KiB"};
   const std::string plain = one_line("exit " + std::to_string(exit_status) + " " + one_line(output));
-  if (errors.empty()) return {State::framed, plain};
-  return {.state = State::framed, .text = one_line(plain + " " + one_line(errors)), .without_errors = plain};
+  if (errors.empty()) return {.state = State::framed, .text = plain, .body = output};
+  return {.state = State::framed, .text = one_line(plain + " " + one_line(errors)), .without_errors = plain, .body = output};
 }
 
 std::size_t status_length(Protocol protocol) {

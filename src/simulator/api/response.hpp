@@ -1,8 +1,11 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "src/simulator/api/request.hpp"
 
@@ -24,9 +27,16 @@ struct Response {
   std::string text = {};            ///< one line of UTF-8: the text that rules are matched against, or the reason why there is no response
   std::size_t lines = 0;            ///< for the protocol `lines`: the number of lines, or 0 if the last line is not terminated
   std::string without_errors = {};  ///< for a command that wrote to its standard error: `text` without that part
+  std::string body = {};            ///< the HTTP body, the lines or the command's output, as received
+  std::vector<std::pair<std::string, std::string>> headers = {};  ///< all HTTP headers, as names and values
+  std::optional<nlohmann::ordered_json> token = {};               ///< the value of Api::token, if the response has that field
 
   [[nodiscard]] bool has_arrived() const { return state == State::unframed || state == State::framed; }
 };
+
+/// Returns the bytes as they appear in Response::text. JSON is normalised, and whitespace becomes single spaces. Control characters and
+/// bytes that are not UTF-8 are written like <00>.
+[[nodiscard]] std::string one_line(std::string_view bytes);
 
 /// Parses the bytes received so far. `is_closed` is true if the server closed the connection after sending them.
 ///

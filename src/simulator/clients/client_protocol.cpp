@@ -53,8 +53,9 @@ std::string quoted(std::string_view text) { return Value(shortened(text, 60)).to
 }  // namespace
 
 std::string text_of(const ClientRequestLine& request) {
-  if (!request.call.is_null()) return "{\"id\":" + std::to_string(request.id) + "," + request.call.to_json().substr(1) + "\n";
-  std::string text = "{\"id\":" + std::to_string(request.id) + ",\"op\":\"" + std::string(name_of(request.kind)) + "\",\"key\":" + Value(request.key).to_json();
+  std::string text = "{\"id\":" + std::to_string(request.id) + (request.node ? ",\"node\":" + std::to_string(*request.node) : "");
+  if (!request.call.is_null()) return text + "," + request.call.to_json().substr(1) + "\n";
+  text += ",\"op\":\"" + std::string(name_of(request.kind)) + "\",\"key\":" + Value(request.key).to_json();
   if (request.kind == Kind::cas) text += ",\"expected\":" + request.expected.to_json();
   if (request.kind != Kind::read) text += ",\"value\":" + request.value.to_json();
   return text + "}\n";
@@ -126,6 +127,8 @@ Result<ClientAnswerLine, std::string> read_answer(std::string_view line, const C
       const std::string* why = member.scalar.as_string();
       if (why == nullptr) return wrong("\"why\" is " + member.description() + "; expected a string");
       answer.why = *why;
+    } else if (name == "ends_session" && member.scalar.as_bool() != nullptr) {
+      answer.ends_session = *member.scalar.as_bool();
     } else if ((name == "unmatched" || name == "changed_field") && member.scalar.as_string() != nullptr) {
       (name == "unmatched" ? answer.unmatched : answer.changed_field) = *member.scalar.as_string();
     } else {

@@ -21,6 +21,7 @@ struct ClientRequestLine {
   Value expected;  ///< of cas
   Value call;      ///< of another object than a register: all that is asked, with the operation's name as "op"; of a transaction "op" is "txn", and "txn" has its operations; else null
   bool scripted = false;  ///< its object is a script, whose answers stand in "result"
+  std::optional<std::size_t> node = {};  ///< see run::Call::node
 };
 /// With its line end: {"id":1,"op":"write","key":"k0","value":5}
 [[nodiscard]] std::string text_of(const ClientRequestLine& request);
@@ -37,6 +38,7 @@ struct ClientAnswerLine {
   std::optional<std::int64_t> version;
   std::string why;       ///< of fail and unknown: for people
   std::string unmatched, changed_field;  ///< only from the built-in client, as in api::Interpretation
+  bool ends_session = false;             ///< only from the built-in client, which goes on at another node as a new session
 };
 /// Reads a client's line as the answer to `request`. The error says what was found and what was expected: another id, an unknown field, an answer
 /// that is missing or that this operation has not, ...

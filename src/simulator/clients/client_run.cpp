@@ -29,6 +29,7 @@
 #include "src/simulator/clients/rejoining.hpp"
 #include "src/simulator/scenario/plan_runner.hpp"
 #include "src/simulator/scenario/time_units.hpp"
+#include "src/simulator/swarm/episodes.hpp"
 #include "src/support/text/joined.hpp"
 
 namespace clio {
@@ -218,6 +219,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
     run::Invoked invoked{.call = planned, .place = begun_[index(session)]++};
     std::optional<ClientRequestLine> request = requests_.planned(invoked.call);
     if (!request) return end_call({.call = planned}, true, 0);
+    request->node = planned.node;
     begin(std::move(invoked), std::move(*request), false);
   }
 
@@ -449,7 +451,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
 
 run::Plan plan_of_clients(const run::Scenario& config) {
   if (config.calls_on_demand()) return {};
-  return config.plan ? *config.plan : draw_plan(config.workload, run::Random(config.seed).fork(2));
+  return run::plan_of(config);
 }
 
 Result<ClientRunResult, std::string> run_clients(Runtime& runtime, const run::Scenario& config, const std::string& command,

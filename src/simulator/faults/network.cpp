@@ -43,8 +43,8 @@ bool cuts(const Fault& fault, std::size_t nodes, Node from, Node to, Time now) {
 
 std::optional<Time> Network::lets_in(const Arrival& arrival, Time now) {
   const auto keeps = [&](const Fault& fault) {
-    if (fault.kind == Fault::Kind::round)
-      return !(fault.side.contains(arrival.from) && fault.side.contains(arrival.to)) && !(fault.connects && arrival.is_handshake);
+    if (fault.connects && arrival.is_handshake) return false;
+    if (fault.kind == Fault::Kind::round) return !(fault.side.contains(arrival.from) && fault.side.contains(arrival.to));
     return fault.kind == Fault::Kind::hold && fault.amount == 0 && fault.node() == arrival.from && fault.side.contains(arrival.to) &&
            (!fault.overtaken || arrival.at < fault.at);
   };

@@ -75,6 +75,8 @@ inline constexpr const char* kNotAnError = "{result}";
 inline constexpr const char* kMissingKeys = "read of a missing key";
 /// The key of Coverage::left_out if the built-in client reads only from the primary.
 inline constexpr const char* kOtherReaders = "read at another node than the primary";
+/// The key of Coverage::left_out if each built-in client stays at one node.
+inline constexpr const char* kMovingClients = "client that moves";
 /// With a role's name, the key of Coverage::left_out for a role to which no client has sent a request.
 inline constexpr std::string_view kUnaskedRole = "request to ";
 

@@ -47,7 +47,7 @@ static void from_json(const nlohmann::json& from, Fault& fault) {
 }
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HeldThread, fault, from, to, place)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Call, session, operation, key, value, think, at, request, adapts)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Call, session, operation, key, value, think, at, request, adapts, node)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Invoked, call, place, id, completion, began, ended, outcome)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Lead, node, at)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Update, value, is_acknowledged)

@@ -27,6 +27,8 @@ struct Call {
   /// True if the request depends on the session's previous response. For example, a session releases a lock only after acquiring it. A
   /// replay therefore generates the request again, and skips it if its "op" is no longer the recorded one.
   bool adapts = false;
+  /// The node that should get the request, as an index into the nodes that clients contact. If it is not set, the client chooses.
+  std::optional<std::size_t> node = {};
 
   /// Returns the steps of a transaction, or null if the request is not a transaction.
   [[nodiscard]] const Value::Array* steps() const {

@@ -68,7 +68,7 @@ struct Fault {
   bool with_clients = false;  ///< for a partition: each client is on the same side as the node that it is configured to use
   std::string name = {};      ///< the name of the user's command or, for `threads`, of the binary that contains the site
   NodeSet other_side = {};    ///< for a partition: the nodes that are disconnected from `side`; empty means all other nodes
-  bool connects = false;      ///< for a round: connection handshakes get through even between disconnected nodes
+  bool connects = false;      ///< for a round, or a `hold` with `amount` 0: connection handshakes still get through
   /// For a `hold` fault with `amount` 0: if true, only the packets that are in flight when the fault begins are delayed. Later packets
   /// overtake them, except on the same connection, where the order is preserved.
   bool overtaken = false;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "src/simulator/scenario/changes.hpp"
+#include "src/simulator/scenario/episode_odds.hpp"
 #include "src/simulator/scenario/fault.hpp"
 #include "src/simulator/scenario/focus.hpp"
 #include "src/simulator/scenario/random.hpp"
@@ -76,6 +77,7 @@ struct Faults {
   Time calm = 0;                          ///< no fault is drawn for the beginning of the run
   std::optional<RoundOdds> rounds = {};  ///< the run is played in rounds
   std::optional<Focus> focus = {};
+  std::optional<EpisodeOdds> episodes = {};  ///< the run consists of episodes
   bool upgrades_at_once = false;          ///< all nodes are stopped for an upgrade
 
   friend bool operator==(const Faults&, const Faults&) = default;

@@ -14,6 +14,18 @@ namespace {
 
 constexpr Time kSlowestMin = 100, kScaleMin = kMillisecond, kScaleMax = 60 * kSecond;
 
+/// A measured time that a fault list may set.
+struct Measure {
+  std::string_view name;
+  Time Swarm::*member;
+  Time least;
+};
+constexpr Measure kMeasures[] = {{"scale", &Swarm::scale, kScaleMin},
+                                 {"scale_min", &Swarm::scale_min, kScaleMin},
+                                 {"slowest", &Swarm::slowest, kSlowestMin},
+                                 {"spread", &Swarm::spread, kScaleMin}};
+constexpr std::string_view kEpisodeItems[] = {"-episodes", "episodes=sticky", "episodes=moving"};  // in the order of Swarm::Episodes
+
 const Swarm::Kind* kind_named(const std::vector<Swarm::Kind>& kinds, std::string_view name) {
   const auto found = std::find_if(kinds.begin(), kinds.end(), [&](const Swarm::Kind& kind) { return kind.name == name; });
   return found == kinds.end() ? nullptr : &*found;
@@ -38,6 +50,11 @@ bool Swarm::names(std::string_view name) const {
   return allows(name) && std::find(items.begin(), items.end(), name) != items.end();
 }
 
+bool Swarm::permits_episodes() const {
+  const std::vector<std::string> items = split_at_commas(list);
+  return allows("partition") && std::find(items.begin(), items.end(), "-hold") == items.end() && !only_rounds && !has_fixed_pace();
+}
+
 bool Swarm::names_timed_fault() const {
   const auto is_named_and_timed = [&](const FaultType& type) {
     const bool is_in_rounds = type.kind == Fault::Kind::crash || type.kind == Fault::Kind::pause || type.kind == Fault::Kind::partition;
@@ -57,8 +74,12 @@ const Swarm::Kind* Swarm::find(std::string_view name) const { return kind_named(
 std::string Swarm::text() const {
   const char* const rounds = !suits_rounds ? "" : *suits_rounds ? ",rounds=often" : ",rounds=rare";
   const char* const leader = is_leaderless ? ",rounds=leaderless" : "";
-  return list + (scale == 0 ? "" : ",scale=" + std::to_string(scale)) + (scale_min == 0 ? "" : ",scale_min=" + std::to_string(scale_min)) +
-         (slowest == 0 ? "" : ",slowest=" + std::to_string(slowest)) + rounds + leader;
+  std::string text = list;
+  for (const Measure& measure : kMeasures) {
+    if (this->*measure.member != 0) text.append(",").append(measure.name).append("=").append(std::to_string(this->*measure.member));
+  }
+  if (episodes) text.append(",").append(kEpisodeItems[static_cast<std::size_t>(*episodes)]);
+  return text + rounds + leader;
 }
 
 bool names_swarm(std::string_view list, bool or_rounds) {
@@ -81,13 +102,20 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
     std::erase(item, ' ');
     const std::size_t equals = item.find('=');
     const std::string parameter = equals == std::string::npos ? "" : item.substr(0, equals), value = item.substr(equals + 1);
-    if (parameter == "scale" || parameter == "scale_min" || parameter == "slowest") {
-      const bool is_scale = parameter != "slowest";
-      Time& time = parameter == "scale" ? swarm.scale : is_scale ? swarm.scale_min : swarm.slowest;
-      if (read_number_text(value, time) && time >= (is_scale ? kScaleMin : kSlowestMin) && time <= kScaleMax) continue;
+    const auto* const measure =
+        std::find_if(std::begin(kMeasures), std::end(kMeasures), [&](const Measure& one) { return one.name == parameter; });
+    if (measure != std::end(kMeasures)) {
+      Time& time = swarm.*measure->member;
+      if (read_number_text(value, time) && time >= measure->least && time <= kScaleMax) continue;
       return Unexpected(("found \"" + item).append("\"; expected ").append(parameter) + "= with a time from " +
-                        (is_scale ? "1ms" : "100us") + " to 60s");
+                        (measure->least == kScaleMin ? "1ms" : "100us") + " to 60s");
     }
+    const auto* const episodes = std::find(std::begin(kEpisodeItems), std::end(kEpisodeItems), item);
+    if (episodes != std::end(kEpisodeItems) && kind_named(offered, "episodes") == nullptr) {  // a fault of the user's may have this name
+      swarm.episodes = static_cast<Swarm::Episodes>(episodes - std::begin(kEpisodeItems));
+      continue;
+    }
+    if (parameter == "episodes") return Unexpected("found \"" + item + "\"; expected episodes=sticky, episodes=moving or -episodes");
     if (item == "rounds=leaderless") {
       swarm.is_leaderless = true;
       continue;
@@ -129,6 +157,8 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
   }
   swarm.list = joined(said, ",");
   if (swarm.scale_min > swarm.scale) return Unexpected<std::string>("scale_min requires scale, and must not be greater than scale");
+  if (swarm.has_episodes() && !swarm.permits_episodes())
+    return Unexpected<std::string>("episodes need \"swarm\" with partitions and holds, and without an interval such as crash_every");
   // Rounds cut the network, and at a pace of their own.
   const bool suit = swarm.find("partition") != nullptr && !swarm.has_fixed_pace();
   if (!suit && !added.contains(kRoundsName))

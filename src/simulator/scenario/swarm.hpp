@@ -26,6 +26,9 @@ struct Swarm {
     friend bool operator==(const Kind&, const Kind&) = default;
   };
 
+  /// Whether some seeds have episodes (episodes.hpp), and whether their clients stay at one node.
+  enum class Episodes : std::uint8_t { none, sticky, moving };
+
   std::string list;                                            ///< the user's fault list, without measured values such as `scale=`
   std::vector<Kind> kinds;                                     ///< the kinds that a fault profile may include
   std::map<std::string, std::string, std::less<>> fixed = {};  ///< the parameters of Faults that have the same value in every profile
@@ -37,7 +40,9 @@ struct Swarm {
   /// Whether rounds are a good way to test the system, or `nullopt` if not yet known. If false, most profiles concentrate on one kind of
   /// disturbance instead (focus.hpp).
   std::optional<bool> suits_rounds = {};
-  bool is_leaderless = false;  ///< true if the nodes replicate without a leader; more rounds then interrupt single operations
+  bool is_leaderless = false;             ///< true if the nodes replicate without a leader; more rounds then interrupt single operations
+  std::optional<Episodes> episodes = {};  ///< if not set, the models of the test decide
+  Time spread = 0;                        ///< how long a write takes to reach the other nodes; 0 if not measured
 
   [[nodiscard]] const Kind* find(std::string_view name) const;
   /// True if a fault profile may include the built-in fault of this name.
@@ -47,6 +52,9 @@ struct Swarm {
   /// True if the user has named a fault that rounds inject seldom or never. Half of the seeds then have faults at random times.
   [[nodiscard]] bool names_timed_fault() const;
   [[nodiscard]] bool has_rare_rounds() const { return !suits_rounds.value_or(true) && !only_rounds; }
+  [[nodiscard]] bool has_episodes() const { return episodes.value_or(Episodes::none) != Episodes::none; }
+  /// True if the fault list permits what episodes do: they cut single links, at a pace of their own.
+  [[nodiscard]] bool permits_episodes() const;
   /// True if the user has set how often some fault occurs, as with `crash_every=`.
   [[nodiscard]] bool has_fixed_pace() const;
   /// True if the user has set how long some fault lasts, as with `crash_for=`.

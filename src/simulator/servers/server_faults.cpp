@@ -9,6 +9,7 @@
 
 #include "src/simulator/scenario/fault_table.hpp"
 #include "src/simulator/scenario/time_units.hpp"
+#include "src/simulator/swarm/episodes.hpp"
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
 
@@ -195,6 +196,7 @@ std::vector<run::Fault> schedule_of_servers(const run::Scenario& config, const r
     std::erase_if(given, std::mem_fn(&run::Fault::holds_thread));
     return given;
   }
+  if (config.faults.episodes) return run::draw_episodes(config).schedule;
   run::Faults faults = config.faults;
   if (faults.down_max == 0 && config.nodes <= 2) faults.down_max = 1;  // a minority would be nobody
   std::vector<run::Fault> schedule = run::draw_schedule(faults, config.nodes, ends_of_network(config), /*managed=*/true, config.duration,

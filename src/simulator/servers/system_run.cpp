@@ -83,6 +83,12 @@ Result<Launch, std::string> with_checks_of(const ServersToRun& run, Result<Launc
 /// Throws WrongMember.
 api::Api api_of(const ServersToRun& run) { return api::api_in(Members(parsed(run.api), "api"), api::Rules::optional); }
 
+void note_what_is_left_out(const api::Api& api, std::size_t nodes, run::Coverage& coverage) {
+  if (api.rules_for(api::Meaning::missing).empty()) coverage.left_out[run::kMissingKeys] = 1;
+  if (api.reads == api::Readers::primary) coverage.left_out[run::kOtherReaders] = 1;
+  if (api.reads == api::Readers::sticky && nodes > 1) coverage.left_out[run::kMovingClients] = 1;
+}
+
 std::vector<std::uint16_t> ports_in(const std::string& addresses) {
   std::vector<std::uint16_t> ports;
   for (const std::string& address : split_at_commas(addresses)) {
@@ -224,9 +230,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   }
   checks.finish(result);
   servers->finish(result);
-  if (!run.servers.api.empty() && api_of(run.servers).rules_for(api::Meaning::missing).empty())
-    result.coverage.left_out[run::kMissingKeys] = 1;
-  if (!run.servers.api.empty() && api_of(run.servers).reads == api::Readers::primary) result.coverage.left_out[run::kOtherReaders] = 1;
+  if (!run.servers.api.empty()) note_what_is_left_out(api_of(run.servers), config.nodes, result.coverage);
   for (const std::string& pattern : launch.fail_on) result.coverage.fail_on[pattern] = 1;
   for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
   if (run.runtime != RuntimeKind::sim && !launch.roles.empty()) {

@@ -18,6 +18,7 @@
 #include "checker/support/assert.hpp"
 #include "src/simulator/scenario/deal.hpp"
 #include "src/simulator/scenario/fault_table.hpp"
+#include "src/simulator/swarm/episodes.hpp"
 
 namespace clio::run {
 namespace {
@@ -49,6 +50,49 @@ void set_checked(Faults& faults, std::string_view list) {
 
 Time scale_of_profile(const Swarm& swarm, std::uint64_t seed) {
   return swarm.scale_min == 0 ? swarm.scale : Random(seed).fork(kProfile).fork(hash_of("scale")).across(swarm.scale_min, swarm.scale);
+}
+
+bool is_calm_upgrade_of(const Swarm& swarm, std::uint64_t seed) {
+  return swarm.find(kVersionsName) != nullptr && !swarm.only_rounds &&
+         (seed % kCycle == kRollingUpgrade || seed % kCycle == kUpgradeAtOnce);
+}
+
+/// The odd seeds have episodes. If the user's faults take the even seeds, some odd ones are left for rounds.
+bool is_turn_of_episodes(const Swarm& swarm, std::uint64_t seed) {
+  return swarm.has_episodes() && seed % (swarm.names_timed_fault() ? 4 : 2) == 1 && !is_calm_upgrade_of(swarm, seed);
+}
+
+/// Episodes rely on the clock, so their runs have no faults at random times. Each run omits some of the episodes' own faults.
+Faults faults_of_episodes(const Swarm& swarm, const Faults& of_start, Random random) {
+  Faults faults{.skew_max = of_start.skew_max, .drift_ppm = of_start.drift_ppm, .sync = of_start.sync, .forgets = of_start.forgets};
+  const bool has_tracer = swarm.allows("hold");
+  if (faults.forgets != 0) faults.kills = 0.5;
+  if (has_tracer) faults.clock_jump = 2 * kSecond;
+  for (const std::string& item : swarm.fixed_items()) set_checked(faults, item);
+  faults.swarm = swarm;
+  faults.calm = of_start.calm, faults.preempts = of_start.preempts, faults.threads_for = of_start.threads_for;
+  EpisodeOdds& odds = faults.episodes.emplace();
+  if (swarm.spread != 0) odds.step = 2 * swarm.spread;
+  if (random.chance(0.8) && swarm.allows("crash") && !swarm.has_fixed_length()) odds.restart = std::max(swarm.scale, 2 * odds.step);
+  if (random.chance(0.8) && swarm.allows("clock")) odds.clock_jump = faults.clock_jump;
+  if (random.chance(0.25) && swarm.allows("reset")) odds.resets = 0.1;
+  if (has_tracer) odds.holds = EpisodeOdds::Holds::queue;
+  odds.moves = swarm.episodes == Swarm::Episodes::moving;
+  return faults;
+}
+
+/// Replaces the faults and the workload that were drawn for the seed, unless the user's duration leaves no time for an episode.
+Scenario with_episodes(const Scenario& drawn, const SettingNames& fixed) {
+  constexpr std::size_t kOperations = 400;
+  constexpr Time kDurationMax = 300 * kSecond;  // idle servers cost time too
+  Scenario scenario = drawn;
+  scenario.faults = faults_of_episodes(*drawn.faults.swarm, drawn.faults, Random(drawn.seed).fork(kProfile).fork(hash_of("episodes")));
+  scenario.workload.on_demand = false;
+  if (!fixed.contains("ops")) scenario.workload.operations = kOperations;
+  if (!fixed.contains("duration")) scenario.duration = kDurationMax;
+  const Episodes episodes = draw_episodes(scenario);
+  if (!fixed.contains("duration")) scenario.duration = episodes.duration;
+  return episodes.plan.empty() ? drawn : scenario;
 }
 
 class ProfileDraw {
@@ -186,10 +230,7 @@ class ProfileDraw {
 
   [[nodiscard]] bool is_for_named_faults() const { return seed_ % 2 == 0 && swarm_.names_timed_fault(); }
 
-  [[nodiscard]] bool is_calm_upgrade() const {
-    return swarm_.find(kVersionsName) != nullptr && !swarm_.only_rounds &&
-           (seed_ % kCycle == kRollingUpgrade || seed_ % kCycle == kUpgradeAtOnce);
-  }
+  [[nodiscard]] bool is_calm_upgrade() const { return is_calm_upgrade_of(swarm_, seed_); }
 
   /// How long the operations take if no fault holds them up. That is enough for a few failovers, and an upgrade has time for each node.
   [[nodiscard]] Time calm_length() const {
@@ -341,6 +382,12 @@ void draw_profile(Scenario& scenario, const SettingNames& fixed, Shape shape, st
     workload.keys = std::max(fewest, static_cast<std::size_t>(std::min(updates, operations_max)));
     workload.rotates = true;
   }
+  const bool is_for_episodes = is_turn_of_episodes(*scenario.faults.swarm, scenario.seed);
+  if (is_for_episodes || (scenario.faults.swarm->has_episodes() && scenario.start_seed)) {  // other runs may share the start
+    constexpr std::size_t kKeysOfChain = 4;
+    if (!fixed.contains("clients")) workload.sessions = std::max(workload.sessions, nodes_of_episodes(scenario.cluster()).size);
+    if (!fixed.contains("keys")) workload.keys = std::max(workload.keys, kKeysOfChain);
+  }
   SettingNames settled = fixed;
   settled.insert({"clients", "keys", "rotate-keys"});
   own.draw_workload(scenario, settled, operations_max);
@@ -352,6 +399,7 @@ void draw_profile(Scenario& scenario, const SettingNames& fixed, Shape shape, st
   if (faults.rounds && scenario.fewer_rounds) faults.rounds->rounds = scenario.fewer_rounds->rounds;
   // The first updates succeed in peace, so that the faults have something to take.
   if (faults.swarm->slowest != 0 && workload.opening_reads) faults.calm = 3 * faults.swarm->scale;
+  if (is_for_episodes && suits_episodes(scenario)) scenario = with_episodes(scenario, fixed);
 }
 
 Faults all_faults_of(const Swarm& swarm) {

@@ -69,6 +69,7 @@ void Driver::begin_planned(Time now, Session session, const Call& planned) {
   Command command{.operation = planned.operation, .key = planned.key};
   if (planned.operation != Operation::read) command.value = planned.value;
   if (planned.operation == Operation::cas) command.expected = client.seen[planned.key];
+  if (planned.node) client.session.move_to(node_at(*planned.node % config_.nodes));
   begin(client, session, command, now);
 }
 

@@ -9,6 +9,7 @@
 #include "src/store/client/session.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "checker/support/assert.hpp"
 
@@ -35,7 +36,7 @@ ClientSession::Step ClientSession::start(Time now, const Command& command, Reads
   perhaps_done_ = false;
   if (policy_.returns_home) home_ = node_at(index(self_) % policy_.nodes);
   const bool roams = reads == Reads::any && (command.operation == Operation::read || policy_.any_writer);
-  if (roams) home_ = node_at((index(home_) + 1) % policy_.nodes);
+  if (!std::exchange(is_placed_, false) && roams) home_ = node_at((index(home_) + 1) % policy_.nodes);
   target_ = to_primary() ? primary_ : home_;
   return ask(now);
 }

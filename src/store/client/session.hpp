@@ -53,6 +53,8 @@ class ClientSession {
   [[nodiscard]] Step start(Time now, const Command& command) { return start(now, command, policy_.reads); }
   /// The same, reading otherwise this once.
   [[nodiscard]] Step start(Time now, const Command& command, Reads reads);
+  /// Sends the next operation to this replica first, unless it belongs at the primary.
+  void move_to(Node node) { home_ = node, is_placed_ = true; }
   /// A node has answered.
   [[nodiscard]] Step answered(Time now, Node from, const Token& token, const Answer& answer);
   /// The time asked for has come.
@@ -71,6 +73,7 @@ class ClientSession {
   Session self_;
   SessionPolicy policy_;
   Node home_;      ///< the replica that it keeps to
+  bool is_placed_ = false;  ///< move_to() has chosen `home_` for the next operation
   Node primary_;   ///< whom it takes for the primary
   Context context_;
   std::uint64_t number_ = 0;

@@ -1,3 +1,4 @@
+#include "src/simulator/swarm/episodes.hpp"
 #include "src/store/run/run.hpp"
 
 namespace clio::store {
@@ -5,12 +6,16 @@ namespace clio::store {
 std::size_t node_count(const RunConfig& config) { return config.nodes + (config.protocol->managed ? 1 : 0); }
 
 RunResult prepared(const RunConfig& config) {
-  const Random random(config.seed);
   RunResult run;
-  run.plan = config.plan ? *config.plan : draw_plan(config.workload, random.fork(run::kPlan));
-  run.schedule = config.schedule ? *config.schedule
-                                 : draw_schedule(config.faults, config.nodes, node_count(config), config.protocol->managed, config.duration,
-                                                 random.fork(run::kSchedule));
+  run.plan = run::plan_of(config);
+  if (config.schedule) {
+    run.schedule = *config.schedule;
+  } else if (config.faults.episodes) {
+    run.schedule = run::draw_episodes(config).schedule;
+  } else {
+    run.schedule = draw_schedule(config.faults, config.nodes, node_count(config), config.protocol->managed, config.duration,
+                                 Random(config.seed).fork(run::kSchedule));
+  }
   return run;
 }
 

@@ -44,13 +44,15 @@ bool is_header(std::string_view text) {
 void for_each_secret_of_header(std::string_view header, const std::function<void(std::size_t begin, std::size_t size)>& visit) {
   constexpr std::size_t kBesidePlaceholderMin = 4;  // the "c" of "c{client_id}" is not a secret
   if (!is_header(header) || is_routine_request_header(header.substr(0, header.find(':')))) return;
-  static const Regex kPlaceholder(R"(\{((key|value|expected)(64)?|length|request_id|client_id|address|addresses|host|port|env\.\w+)\})");
+  static const Regex kPlaceholder(
+      R"(\{((key|value|expected)(64)?|length|request_id|client_id|token|address|addresses|host|port|env\.\w+)\})");
   std::size_t begin = std::min(header.find_first_not_of(" \t", header.find(':') + 1), header.size());
   const std::vector<Regex::Match> placeholders = kPlaceholder.matches_in(std::string(header.substr(begin)));
   for (const Regex::Match& placeholder : placeholders) {
     const std::string_view before = header.substr(begin, header.find(placeholder[0], begin) - begin);
-    // The text directly before a variable is its label, such as "Bearer " or "; session=".
-    const std::size_t size = placeholder[0].starts_with(kVariablePlaceholder) ? before.find_last_of(";,") : before.size();
+    // The text directly before a variable or a token is its label, such as "Bearer " or "; session=".
+    const bool has_label = placeholder[0].starts_with(kVariablePlaceholder) || placeholder[0] == "{token}";
+    const std::size_t size = has_label ? before.find_last_of(";,") : before.size();
     if (size != std::string_view::npos && size >= kBesidePlaceholderMin) visit(begin, size);
     begin += before.size() + placeholder[0].size();
   }

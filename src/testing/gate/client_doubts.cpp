@@ -49,6 +49,27 @@ std::string remark_on_follower_reads(const std::string& api_text, const History&
          "to clio try.";
 }
 
+std::string remark_on_moving_clients(const std::string& api_text, const History& history,
+                                     const std::function<bool(const History&)>& is_satisfied) {
+  const auto lacks_node = [&](OpId op) { return history.status(op) == Status::ok && history.node(op) == kNoNode; };
+  if (history.transactional() || std::ranges::any_of(all_operations(history), lacks_node)) return "";
+  const auto at_one_node = [&](Operation& row, HistoryBuilder& builder) {
+    row.process = builder.process(Value(builder.process_name(row.process).to_json() + "@" + std::to_string(index(row.node))));
+    row.value = builder.value(history.value_at(row.value));
+    row.expected = builder.value(history.value_at(row.expected));
+  };
+  if (!is_satisfied(retold(history, all_operations(history), history.header(), at_one_node).history)) return "";
+  const std::string finding = "This violation needs a client that moved between nodes. ";
+  if (api_text.empty()) return finding + "If the store requires it, keep each client at one node, or make it send the store's token.";
+  const api::Api api = api::api_in(Members(parsed(api_text), ""));
+  if (api.reads == api::Readers::sticky)
+    return finding +
+           "It wrote elsewhere because its own node rejects writes. If clients must read where they write, pass --reads primary to clio "
+           "try.";
+  const std::string option = "If clients must stay at one node, pass --reads sticky to clio try, or set \"reads\" in the gate's \"api\".";
+  return finding + (api.token.empty() ? option + " If they must carry a token, pass --token FIELD." : "It sent its token. " + option);
+}
+
 std::string remark_on_wrapped_values(const History& history) {
   constexpr std::size_t kLengthMax = 1000, kReadsMin = 3;
   if (history.object() != Object::register_) return "";

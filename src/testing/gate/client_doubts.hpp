@@ -17,6 +17,11 @@ namespace clio::gate {
 [[nodiscard]] std::string remark_on_follower_reads(const std::string& api, const History& history,
                                                    const std::function<bool(const History&)>& is_satisfied);
 
+/// Returns a note if the history satisfies the model once each client's operations at different nodes count as different clients. `api` is
+/// empty for a client program.
+[[nodiscard]] std::string remark_on_moving_clients(const std::string& api, const History& history,
+                                                   const std::function<bool(const History&)>& is_satisfied);
+
 /// Detects a client that does not parse responses: every non-null read of a register returned the written number inside a string or a list,
 /// such as "5" or [5] instead of 5. Returns a note that says so, or an empty string if that is not the case.
 [[nodiscard]] std::string remark_on_wrapped_values(const History& history);

@@ -75,6 +75,15 @@ const run::Finding* own_finding(const Run& run, const std::vector<run::Finding>&
   return found == findings.end() ? nullptr : &*found;
 }
 
+/// Neither of the two causal models implies the other, and people call both "causal".
+std::string remark_on_causal_models(const Run& run, const Model* violated) {
+  const Model* const other = violated == &kCausal ? &kCausalConvergent : violated == &kCausalConvergent ? &kCausal : nullptr;
+  if (!contains(run.judged, other) || contains(run.violated, other) || contains(run.undecided, other) || !run.cut_short.empty()) return "";
+  return "The run satisfies " + std::string(other->id) +
+         ". Use causal-convergent for a store whose replicas agree on the winner of concurrent writes, as with last-writer-wins. Use causal "
+         "for a store whose replicas apply concurrent writes in the order of arrival.";
+}
+
 std::vector<std::uint64_t> lines_of(const History& history, const std::vector<OpId>& operations) {
   std::vector<std::uint64_t> lines;
   for (const OpId op : operations) {
@@ -154,6 +163,7 @@ class Investigation {
     else if (small_history_) tell_of_messages(nullptr), failure_.timeline = timeline_of(*small_history_, {}, course_, failure_.history);
     if (const std::string missing = still_missing_text(run_.coverage); about_ == &kEventual && !missing.empty())
       failure_.remarks.push_back("In the whole run, " + missing + ".");
+    if (const std::string other = remark_on_causal_models(run_, about_); !other.empty()) failure_.remarks.push_back(other);
     tell_other_symptoms();
     if (!case_.expect.names_mechanism() || run_.has_mechanism) failure_.advice = case_.advice;
     write();
@@ -340,6 +350,8 @@ class Investigation {
       const auto is_satisfied = [this](const History& part) { return answer_for(part) == Answer::satisfied; };
       const std::string advice = api.empty() ? "" : remark_on_follower_reads(api, *run_.history, is_satisfied);
       if (!advice.empty()) failure_.remarks.push_back(advice);
+      const std::string moves = about_ == &kLinearizable ? "" : remark_on_moving_clients(api, *history_, is_satisfied);
+      if (!moves.empty()) failure_.remarks.insert(failure_.remarks.begin(), moves);
     }
     std::vector<run::Time> moments;
     for (const OpId op : rounds_.empty() ? std::vector<OpId>() : verdict.counterexample->shown) moments.push_back(history_->call(op));

@@ -29,6 +29,7 @@ const std::vector<Field>& fields() {
       {"design", {run::kWithLeader, run::kPeersTalk, run::kWithoutLeader, run::kNodesApart, run::kOneServer}},
       {"interrupts", {"yes", "no"}},
       {"slowest", {}, 100, 60 * run::kSecond, "a time from 100us to 60s", true},
+      {"spread", {}, run::kMillisecond, 60 * run::kSecond, "a time from 1ms to 60s", true},
       {"lists", {"yes", "no"}},
       {"cas", {"yes", "no"}},
       {"empty", {"yes", "no"}},

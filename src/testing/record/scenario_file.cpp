@@ -106,6 +106,7 @@ void read_plan(const OrderedJson& json, run::Scenario& config, const store::Entr
     call.key = static_cast<run::Key>(members.number("key", 0, static_cast<std::int64_t>(config.workload.keys) - 1, 0));
     call.at = members.number("at", 0, kLongest, 0);
     call.think = members.number("think", 0, kLongest, 0);
+    if (members.find("node") != nullptr) call.node = static_cast<std::size_t>(members.number("node", 0, static_cast<std::int64_t>(config.nodes) - 1));
     if (request != nullptr) {
       call.request = request_in(*request, members.path("request"), call.key);
       call.adapts = call.steps() == nullptr && members.truth("adapts", false);
@@ -229,7 +230,7 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     }
     const bool delays = fault.kind == Kind::hold && (!servers || members.find("amount") != nullptr);
     if (type_of(fault.kind).pace.amount != nullptr || delays || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
-    if (fault.kind == Kind::hold && !delays) fault.overtaken = members.truth("overtaken", false);
+    if (fault.kind == Kind::hold && !delays) fault.overtaken = members.truth("overtaken", false), fault.connects = members.truth("connects", false);
     if (fault.kind == Kind::round) fault.amount = members.number("amount", 0, kLongest, 0), fault.connects = members.truth("connects", false);
     if (fault.kind == Kind::clock) fault.amount = members.number("amount", -kLongest, kLongest);
     if (fault.kind == Kind::crash) fault.torn = members.truth("torn", false);
@@ -382,6 +383,7 @@ std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const r
       if (call.request.is_null()) one["op"] = name_of(call.operation);
       if (call.steps() == nullptr) one["key"] = call.key;
       if (call.request.is_null() ? call.operation != run::Operation::read : call.adapts) one["value"] = call.value;
+      if (call.node) one["node"] = *call.node;
       if (call.at != 0) one["at"] = call.at;
       if (call.think != 0) one["think"] = call.think;
       if (!call.request.is_null()) one["request"] = parsed(call.request.to_json());

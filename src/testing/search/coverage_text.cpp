@@ -224,6 +224,7 @@ std::vector<std::string> untested_failures(const Coverage& coverage) {
   if (coverage.left_out.contains(kMissingKeys)) all.insert(all.begin(), "lost keys (no rule recognises a missing key)");
   if (coverage.left_out.contains(kOtherReaders))
     all.insert(all.begin(), "stale reads at followers or at a former leader (\"reads\" is \"primary\")");
+  if (coverage.left_out.contains(kMovingClients)) all.insert(all.begin(), "clients that move between nodes (\"reads\" is \"sticky\")");
   std::vector<std::string> roles;
   for (const auto& [what, runs] : coverage.left_out) {
     if (what.starts_with(kUnaskedRole) && runs == coverage.runs) roles.push_back(what.substr(kUnaskedRole.size()));

@@ -212,6 +212,9 @@ Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes, std::size_t group)
     fault.lost_to = all_moved(fault.lost_to);
     std::ranges::transform(fault.nodes, fault.nodes.begin(), moved);
   }
+  for (Call& call : *scenario.plan) {
+    if (call.node) *call.node %= kept.size();
+  }
   scenario.nodes = kept.size();
   if (!scenario.roles.empty()) scenario.roles[group].nodes = nodes;
   return scenario;
@@ -293,7 +296,7 @@ std::size_t fingerprint_of(const Scenario& scenario) {
   for (const Role& role : scenario.roles) add(role.nodes);
   for (const auto& [name, value] : scenario.choices.value_or(Choices())) bytes += name + "=" + value + "\n";
   for (const Call& call : *scenario.plan) {
-    add(call.session, call.operation, call.key, call.value, call.think, call.at);
+    add(call.session, call.operation, call.key, call.value, call.think, call.at, call.node.value_or(SIZE_MAX));
     if (!call.request.is_null()) bytes += call.request.to_json();
   }
   for (const Fault& fault : *scenario.schedule) {

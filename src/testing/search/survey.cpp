@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "src/simulator/scenario/fault_table.hpp"
+#include "src/simulator/swarm/episodes.hpp"
 #include "src/simulator/swarm/fault_profile.hpp"
 
 namespace clio::run {
@@ -208,6 +209,35 @@ Time Survey::slowest_sync(Scenario calm, Time scale) {
     if (is_half_of(*usual)) break;
   }
   return std::max(slowest, kSlowestMin);
+}
+
+/// After each of three writes, the next session reads at doubling delays. The last change that a read sees gives the result.
+Time Survey::spread(Scenario calm, Swarm::Episodes episodes) {
+  constexpr Time kFirst = 2 * kMillisecond, kLast = 2048 * kMillisecond, kPeriod = 2370 * kMillisecond;  // not a multiple of usual timers
+  const std::size_t sessions = std::min(calm.workload.sessions, nodes_of_episodes(calm.cluster()).size);
+  calm.schedule.emplace();
+  Plan& plan = calm.plan.emplace();
+  for (std::int64_t turn = 0; turn < 3; ++turn) {
+    const std::size_t writer = static_cast<std::size_t>(turn) % sessions;
+    const Time at = kTimeToStart + turn * kPeriod;
+    plan.push_back({.session = writer, .operation = Operation::write, .value = turn + 1, .at = at});
+    for (Time delay = kFirst; delay <= kLast; delay *= 2) plan.push_back({.session = (writer + 1) % sessions, .at = at + delay});
+  }
+  for (Call& call : plan) {
+    if (episodes == Swarm::Episodes::moving) call.node = call.session;
+  }
+  const RunRecord record = run(calm);
+  judge(calm, record);
+  Time longest = kFirst, written_at = 0;
+  std::optional<ValueId> seen;
+  for (std::size_t i = 0; !record.invoked.empty() && i < record.history->size(); ++i) {
+    const clio::Operation op = record.history->at(id_at<OpId>(i));
+    if (op.kind != Kind::read) written_at = op.call;
+    if (op.status != Status::ok) continue;
+    const bool is_news = op.kind != Kind::read || std::exchange(seen, op.value).value_or(op.value) != op.value;
+    if (is_news) longest = std::max(longest, microseconds_of(op.response - written_at, record.history->header().time_unit));
+  }
+  return std::min(longest, kLast);
 }
 
 Survey::Ability Survey::appends(Scenario calm, Time scale) {

@@ -43,6 +43,8 @@ class Survey {
   /// of the time scale `scale` and works downwards, because an election needs several syncs and network round trips in a row. During the
   /// measurement, packets are delayed by half the sync time.
   [[nodiscard]] Time slowest_sync(Scenario calm, Time scale);
+  /// Measures how long a write takes to become visible at another node. `episodes` says whether the requests name their nodes.
+  [[nodiscard]] Time spread(Scenario calm, Swarm::Episodes episodes);
   /// Tests whether the subject can append to a list and read at least one element back.
   [[nodiscard]] Ability appends(Scenario calm, Time scale);
   /// Tests whether the subject responds to a compare-and-set, correctly or not.

@@ -6,8 +6,10 @@
 
 #include "checker/support/assert.hpp"
 #include "checker/support/sort_and_unique.hpp"
+#include "src/simulator/api/api.hpp"
 #include "src/simulator/scenario/deal.hpp"
 #include "src/simulator/scenario/time_scale.hpp"
+#include "src/simulator/swarm/episodes.hpp"
 #include "src/simulator/swarm/same_past.hpp"
 #include "src/store/run/settling.hpp"
 #include "src/testing/record/replay_options.hpp"
@@ -32,11 +34,25 @@ std::vector<Shape> shapes_for(const TestDescription& test, const Workload& workl
   if (std::ranges::any_of(std::array{"keys", "skew", "rotate-keys", "one-writer"}, is_given)) return shapes;
   if (std::ranges::count(test.expect.keeps, &kLinearizable) > 0) return shapes;
   // A list shows each of its updates anyway.
-  const std::array guarantees{&kReadYourWrites, &kMonotonicReads, &kMonotonicWrites, &kWritesFollowReads};
-  if (std::ranges::any_of(guarantees, is_asked) && workload.object != "list") shapes.push_back(Shape::one_writer);
+  if (std::ranges::any_of(kSessionGuarantees, is_asked) && workload.object != "list") shapes.push_back(Shape::one_writer);
   // In real time, the final reads of so many keys at a silent node would outlast the limit of a run.
   if (is_asked(&kEventual) && workload.is_plain() && test.simulated()) shapes.push_back(Shape::many_keys);
   return shapes;
+}
+
+/// A client program may not know the field `node`, so it gets moving episodes only if the fault list asks for them.
+std::optional<Swarm::Episodes> episodes_for(const TestDescription& test) {
+  const Swarm& swarm = *test.scenario.faults.swarm;
+  if (swarm.episodes) return swarm.episodes;
+  const auto is_given = [&](const char* setting) { return test.given.fixed.contains(setting); };
+  const auto is_asked = [&](const Model* model) { return test.expect.asks_about(model); };
+  if (std::ranges::none_of(kModelsOfStickyClients, is_asked) && std::ranges::none_of(kSessionGuarantees, is_asked)) return std::nullopt;
+  if (std::ranges::any_of(std::array{"read-ratio", "think", "bursts", "skew", "rotate-keys", "one-writer"}, is_given)) return std::nullopt;
+  if (!test.simulated() || !swarm.permits_episodes()) return std::nullopt;
+  if (test.is(kProtocol)) return Swarm::Episodes::moving;  // its sessions fail over anyway
+  const std::string& api = test.servers().api;
+  const bool moves = !api.empty() && api::api_in(Members(parsed(api), "api"), api::Rules::optional).reads == api::Readers::any;
+  return moves ? Swarm::Episodes::moving : Swarm::Episodes::sticky;
 }
 
 /// Every third start stays as usual, because some bugs need writes that conflict.
@@ -54,6 +70,7 @@ FaultProfiles::FaultProfiles(TestDescription test) : test_(std::move(test)), fix
       test_.is(kProtocol) ? test_.of_store().protocol->cas : test_.scenario.workload.transaction_max == 1 && !test_.scenario.workload.scans;
   if (test_.scenario.faults.swarm) slowest_ = test_.scenario.faults.swarm->slowest;
   if (test_.scenario.faults.swarm) suits_rounds_ = test_.scenario.faults.swarm->suits_rounds;
+  if (test_.scenario.faults.swarm) spread_ = test_.scenario.faults.swarm->spread, episodes_ = episodes_for(test_);
   if (!has_cas) fixed_.insert("cas-ratio");
 }
 
@@ -95,6 +112,8 @@ TestDescription FaultProfiles::of_seed(std::uint64_t seed) const {
   if (scale_min_ != 0) config.faults.swarm->scale_min = scale_min_;
   config.faults.swarm->slowest = slowest_;
   config.faults.swarm->suits_rounds = suits_rounds_;
+  config.faults.swarm->spread = spread_;
+  config.faults.swarm->episodes = episodes_;
   if (is_leaderless_) config.faults.swarm->is_leaderless = true;
   auto* const protocol = std::get_if<store::Setup>(&test.what);
   if (protocol == nullptr) {
@@ -201,6 +220,7 @@ void FaultProfiles::survey(const Subject& subject, const Site& site, bool real_t
     const bool has_stopped_nodes = survey_failover(survey, calm, real_time);
     const bool has_scale = test_.scenario.faults.swarm->scale != 0;  // then a client of lists alone can still be served
     if (!test_.is(kProtocol) && (has_scale || !survey.is_unanswered())) survey_servers(survey, calm, real_time);
+    if (!survey.is_unanswered()) survey_spread(survey, calm);
     if (!has_stopped_nodes && survey.is_unanswered()) (void)survey.failover(calm, real_time);  // only its runs are long enough to tell
     if (survey.is_unanswered() && !test_.is(kProtocol))
       remarks_ = {
@@ -257,6 +277,12 @@ bool FaultProfiles::survey_failover(Survey& survey, const Scenario& calm, bool r
     if (test_.simulated() && !test_.is(kProtocol) && scale_ < kUsualScale) scale_min_ = std::exchange(scale_, kUsualScale);
   }
   return stops_nodes && !is_given;
+}
+
+void FaultProfiles::survey_spread(Survey& survey, Scenario calm) const {
+  if (spread_ != 0 || episodes_.value_or(Swarm::Episodes::none) == Swarm::Episodes::none) return;
+  if (calm.roles.empty()) calm.nodes = std::max(calm.nodes, cluster_sizes().front().back());
+  if (suits_episodes(calm)) spread_ = given_or("spread", [&] { return survey.spread(calm, *episodes_); });
 }
 
 void FaultProfiles::survey_rejoining(Survey& survey, Scenario calm) const {

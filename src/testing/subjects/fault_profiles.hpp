@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <mutex>
@@ -15,6 +16,10 @@ namespace clio::run {
 
 /// True if a swarm may include compare-and-sets and list operations in runs that are checked against this model.
 [[nodiscard]] inline bool judges_cas(const Model* model) { return model == &kLinearizable || model == &kSequential; }
+
+/// The models that a store usually guarantees only to clients that stay at one node, and those that are about clients that move.
+inline constexpr std::array kModelsOfStickyClients{&kSequential, &kCache, &kPram, &kCausalConvergent, &kCausal, &kWeakCausal};
+inline constexpr std::array kSessionGuarantees{&kReadYourWrites, &kMonotonicReads, &kMonotonicWrites, &kWritesFollowReads};
 
 /// Generates a subject's settings for each seed.
 class FaultProfiles {
@@ -65,6 +70,7 @@ class FaultProfiles {
   /// Determines the time scale and the kind of system. Returns true if this required a calibration run.
   bool survey_failover(Survey& survey, const Scenario& calm, bool real_time) const;
   void survey_servers(Survey& survey, Scenario calm, bool real_time) const;
+  void survey_spread(Survey& survey, Scenario calm) const;
   void survey_rejoining(Survey& survey, Scenario calm) const;
 
   const TestDescription test_;
@@ -73,7 +79,9 @@ class FaultProfiles {
   mutable std::mutex slow_seeds_mutex_;
   mutable std::set<std::uint64_t> slow_seeds_;
   mutable Time scale_, scale_min_ = 0;
-  mutable Time slowest_ = 0;                  ///< the longest time that a disk sync may take; 0 if not measured
+  mutable Time slowest_ = 0;  ///< the longest time that a disk sync may take; 0 if not measured
+  mutable Time spread_ = 0;   ///< see Swarm::spread
+  std::optional<Swarm::Episodes> episodes_;
   mutable std::optional<bool> suits_rounds_;  ///< whether rounds are a good way to test the subject, if known
   mutable bool is_leaderless_ = false;
   mutable Coverage calibrated_;

@@ -36,10 +36,13 @@ class ClientCommand final : public Command {
     }
     hints_.addresses = addresses;
     const auto [seen, formed_after] = api::probe(api, addresses, std::chrono::milliseconds(*warm_up_ms_), console.raw->err);
-    const Result<api::Api, api::Question> learnt = api::learn_rules(api, seen, hints_);
-    console.raw->out
-        << (learnt ? nlohmann::ordered_json{{"api", json_of(*learnt)}, {"requests", seen.size()}, {"formed_after_ms", formed_after.count()}}
-                   : nlohmann::ordered_json{{"question", learnt.error().text}, {"has_read_back", learnt.error().has_read_back}});
+    const Result<api::Learnt, api::Question> learnt = api::learn_rules(api, seen, hints_);
+    console.raw->out << (learnt
+                             ? nlohmann::ordered_json{{"api", json_of(learnt->api)},
+                                                      {"likely_token", learnt->likely_token},
+                                                      {"requests", seen.size()},
+                                                      {"formed_after_ms", formed_after.count()}}
+                             : nlohmann::ordered_json{{"question", learnt.error().text}, {"has_read_back", learnt.error().has_read_back}});
     return learnt || learnt.error().has_read_back ? ExitStatus::holds : ExitStatus::unusable;
   } catch (const WrongMember& wrong) {
     throw UsageError(wrong.message);

@@ -52,6 +52,18 @@ std::string rounds_text(const run::Scenario& scenario) {
   return (scenario.calls_on_demand() ? counted(odds.rounds, "round") : "rounds") + (with.empty() ? "" : " with " + listed(with));
 }
 
+std::string episodes_text(const run::Faults& faults) {
+  if (!faults.episodes) return "";
+  std::vector<std::string> with{"held links"};
+  for (const auto& [has, name] : {std::pair{faults.episodes->restart > 0, "crashes"},
+                                  {faults.episodes->clock_jump > 0, "clock jumps"},
+                                  {faults.episodes->resets > 0, "resets"},
+                                  {faults.episodes->moves, "moving clients"}}) {
+    if (has) with.emplace_back(name);
+  }
+  return "episodes with " + listed(with);
+}
+
 std::string focus_text(const run::Scenario& scenario) {
   if (!scenario.faults.focus) return "";
   switch (scenario.faults.focus->kind) {
@@ -67,8 +79,12 @@ std::string focus_text(const run::Scenario& scenario) {
 
 std::string profile_text(const run::Scenario& scenario, bool managed) {
   const run::Faults& faults = scenario.faults;
-  std::vector<std::string> parts{scenario.workload.opening_reads ? "" : "faults may begin during start-up", rounds_text(scenario),
-                                 focus_text(scenario), lasting_faults_text(faults), recurring_faults_text(faults, managed)};
+  std::vector<std::string> parts{scenario.workload.opening_reads ? "" : "faults may begin during start-up",
+                                 rounds_text(scenario),
+                                 episodes_text(faults),
+                                 focus_text(scenario),
+                                 lasting_faults_text(faults),
+                                 recurring_faults_text(faults, managed)};
   std::erase(parts, "");
   return "fault profile: " + (parts.empty() ? "no faults" : joined(parts, "; "));
 }

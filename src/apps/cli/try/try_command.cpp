@@ -13,15 +13,19 @@
 #include "src/apps/cli/record/field_options.hpp"
 #include "src/apps/cli/try/try_gate.hpp"
 #include "src/apps/cli/try/try_probe.hpp"
+#include "src/simulator/api/request.hpp"
 #include "src/simulator/run/finding.hpp"
 #include "src/simulator/servers/server_file.hpp"
 #include "src/support/text/regex.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/gate/results/evidence.hpp"
 #include "src/testing/search/unmatched_responses.hpp"
+#include "src/testing/subjects/fault_profiles.hpp"
 
 namespace clio {
 namespace {
+
+constexpr std::size_t kWidth = 100;
 
 constexpr const char* kTryFooter = R"(Placeholders in --server:
   {id}, {nodes}         this node's number, counting from 0; the number of nodes
@@ -32,9 +36,9 @@ constexpr const char* kTryFooter = R"(Placeholders in --server:
   {peer_port}, {peer_addresses}, {other_peer_addresses}, ...  a second port for each node
 
 Placeholders in templates: {key}, {value}, {expected}, their base64 forms {key64}, {value64} and
-{expected64}, the value's {length}, {request_id}, {client_id}, and {env.NAME} for a secret in an
-environment variable. Commands also have {address}, {host}, {port} and {addresses}. Patterns have
-{key}, {value}, {number}, {numeric}, {word} and {any}.
+{expected64}, the value's {length}, {request_id}, {client_id}, {token}, and {env.NAME} for a secret
+in an environment variable. Commands also have {address}, {host}, {port} and {addresses}. Patterns
+have {key}, {value}, {number}, {numeric}, {word} and {any}.
 
 Examples:
   clio try --server './kv --id {id} --listen {address} --peers {addresses} --data {folder}' \
@@ -71,7 +75,22 @@ std::string rules_text(const api::Api& api) {
     const auto shown = [](const std::string& rule) { return rule.empty() ? "an empty line" : printable(rule); };
     text += padded(label, kLabelWidth) + joined(rules, "\n" + std::string(kLabelWidth - 3, ' ') + "or ", shown) + "\n";
   }
-  return text;
+  std::vector<std::string> ignored = api.varies;
+  if (!api.token.empty()) ignored.insert(ignored.begin(), api.token);
+  return ignored.empty() ? text : text + padded("the rules ignore", kLabelWidth) + printable(joined(ignored, ", ")) + "\n";
+}
+
+std::string token_advice(const std::string& field) {
+  return "The responses' field " + shell_quoted(field) + " keeps changing. If clients must send it back, pass --token " +
+         shell_quoted(field) + ", and put {token} into the requests.";
+}
+
+/// Sequential and causal stores usually serve only clients that stay at one node or carry a token.
+api::Readers usual_readers(api::Api api, const std::vector<const Model*>& models) {
+  const auto is_kept = [&](const Model* model) { return std::ranges::count(models, model) > 0; };
+  api.reads = api::Readers::sticky;
+  const bool may_stay = api.token.empty() && chooses_node(api) && !is_kept(&kLinearizable);
+  return may_stay && std::ranges::any_of(run::kModelsOfStickyClients, is_kept) ? api::Readers::sticky : api::Readers::any;
 }
 
 /// Names the strongest models that the runs without faults did not violate.
@@ -119,10 +138,13 @@ class TryCommand final : public Command {
     add("--cas", api_.cas, "TEMPLATE", "The request for a compare-and-set, if the store has one", requests);
     add_repeated("--header", api_.headers, "'NAME: VALUE'", "Add this HTTP header to every request", requests);
     add("--addresses", api_.addresses, "LIST", "Where to send requests, such as {gateway.addresses}", requests)->default_str("{addresses}");
-    add_choice(command, "--reads", readers_, {"any", "primary"},
-               "Send reads to every node, or only to the node that accepts writes. Pass primary if followers may lag")
-        ->default_str(readers_)
+    add_choice(command, "--reads", readers_, {"any", "primary", "sticky"},
+               "Send reads to every node, only to the node that accepts writes, or to the client's own node. Pass primary if followers "
+               "may lag")
+        ->default_str("sticky for sequential, cache, pram and the causal models without --token, otherwise any")
         ->group(requests);
+    add("--token", api_.token, "FIELD",
+        "Copy this JSON field, header or cookie from each response into {token} in the same client's next request", requests);
     using enum api::Meaning;
     for (const auto& [meaning, description] : {std::pair(acknowledged, "This response acknowledges a write"),
                                                {value, "This response returns the {value} of a key"},
@@ -132,7 +154,7 @@ class TryCommand final : public Command {
                                                {unknown, "This response means that the operation may or may not have taken effect"}})
       add_repeated("--" + name_of(meaning), api_.rules[meaning], "PATTERN", description, rules);
     add_repeated("--varies", hints_.varying_fields, "FIELD",
-                 "Ignore the number in this field, such as a replica count, when matching responses against the patterns", rules);
+                 "Ignore the value of this field, such as a replica count, when matching responses against the patterns", rules);
     command
         .add_flag("--no-missing", hints_.no_missing,
                   "Check only the reads that return a value. Use this option if no response reliably means that a key is missing")
@@ -174,6 +196,7 @@ class TryCommand final : public Command {
     gate_.operations = probed->operations;
     gate_.warm_up = probed->warm_up;
     console.out << rules_text(api_);
+    if (!probed->likely_token.empty()) console.out << wrapped(printable(token_advice(probed->likely_token)), kWidth, "") << "\n";
     if (gate_.operations)
       console.out << "Requests are slow to simulate, so each run has only " << *gate_.operations
                   << " operations, besides the reads before and after it.\n";
@@ -248,7 +271,6 @@ class TryCommand final : public Command {
     if (protocol == api::kProtocols.end())
       throw UsageError("--api is \"" + printable(protocol_) + "\"; expected http, lines, resp or command. " + api::kOtherProtocols);
     api_.protocol = *protocol;
-    if (readers_ == "primary") api_.reads = api::Readers::primary;
     if (api_.protocol == api::Protocol::resp && api_.write.empty()) api_.write = "SET {key} {value}";
     if (api_.protocol == api::Protocol::resp && api_.read.empty()) api_.read = "GET {key}";
     if (api_.write.empty() || api_.read.empty())
@@ -256,6 +278,11 @@ class TryCommand final : public Command {
     const std::vector<const Model*> models = models_named(gate_.keeps.empty() ? std::vector<std::string>{"linearizable"} : gate_.keeps);
     gate_.keeps.clear();
     for (const Model* model : models) gate_.keeps.emplace_back(model->id);
+    if (api_.token.empty() && sends_token(api_))
+      throw UsageError(
+          "a request contains {token}; pass --token with the name of the response's JSON field, header or cookie that it stands for");
+    const auto readers = std::ranges::find_if(api::kReaders, [&](api::Readers one) { return name_of(one) == readers_; });
+    api_.reads = readers != api::kReaders.end() ? *readers : usual_readers(api_, models);
   }
 
   gate::Config config_of(const std::string& text) {
@@ -268,7 +295,6 @@ class TryCommand final : public Command {
 
   ExitStatus report(const Stage& stage, Console& console) const {
     const auto& [result, rerun] = stage;
-    constexpr std::size_t kWidth = 100;
     const gate::CaseResult& one = result.cases.front();
     const ExitStatus status = exit_status_of(result);
     const bool is_undecided = one.grades.contains(run::Grade::undecided) && !one.coverage.unmatched.empty();
@@ -290,7 +316,7 @@ class TryCommand final : public Command {
   TriedGate gate_;
   ComposeOptions compose_;
   api::Api api_;
-  std::string protocol_ = "http", readers_ = "any", save_;
+  std::string protocol_ = "http", readers_, save_;
   std::string path_;                    ///< of the saved gate
   std::vector<std::string> variables_;  ///< in which the saved gate expects secrets
   api::Hints hints_;

@@ -74,7 +74,8 @@ std::optional<Probed> probe_store(const TriedGate& gate, const api::Api& api, co
     if (outcome.contains("api")) {
       return Probed{.api = api::api_in(Members(outcome["api"], "api")),
                     .operations = affordable_operations(probe.work / outcome["requests"].get<std::uint64_t>()),
-                    .warm_up = std::chrono::ceil<std::chrono::seconds>(std::chrono::milliseconds(outcome["formed_after_ms"]))};
+                    .warm_up = std::chrono::ceil<std::chrono::seconds>(std::chrono::milliseconds(outcome["formed_after_ms"])),
+                    .likely_token = outcome["likely_token"]};
     }
     if (!question.empty() && outcome["has_read_back"] == false) break;
     question = outcome["question"];

@@ -1,0 +1,61 @@
+// Tested by tests/simulator/api/response_test.cpp.
+#include "src/simulator/api/response_fields.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
+#include <deque>
+
+#include "base/json/shallow_json.hpp"
+#include "base/text/utf8.hpp"
+#include "src/simulator/api/pattern.hpp"
+
+namespace clio::api {
+namespace {
+
+/// Erases the field together with one separator, or with the parentheses around a single header.
+void erase_field(std::string& text, const std::string& field) {
+  for (const std::string& form : {field + ",", "," + field, field + "; ", "; " + field, " (" + field + ")", field}) {
+    if (const std::size_t at = text.find(form); at != std::string::npos) return void(text.erase(at, form.size()));
+  }
+}
+
+}  // namespace
+
+std::vector<Field> fields_of(const Response& response) {
+  using Json = nlohmann::ordered_json;
+  std::vector<Field> fields;
+  const Json body = parse_shallow<Json>(response.body, nullptr, false);
+  for (std::deque<const Json*> open{&body}; !open.empty(); open.pop_front()) {
+    if (!open.front()->is_structured()) continue;
+    for (const auto& [name, value] : open.front()->items()) {
+      open.push_back(&value);
+      if (open.front()->is_object()) fields.push_back({name, value, one_line(Json(name).dump() + ":" + nlohmann::json(value).dump())});
+    }
+  }
+  std::vector<Field> cookies;
+  for (const auto& [name, value] : response.headers) {
+    if (first_invalid_utf8(value)) continue;
+    fields.push_back({name, value, one_line(std::string(name).append(": ").append(value))});
+    const std::string cookie = value.substr(0, value.find(';'));
+    const std::size_t equals = cookie.find('=');
+    if (boost::iequals(name, "Set-Cookie") && equals != std::string::npos)
+      cookies.push_back({cookie.substr(0, equals), cookie.substr(equals + 1), fields.back().text});
+  }
+  fields.insert(fields.end(), cookies.begin(), cookies.end());
+  return fields;
+}
+
+Response with_fields_set_aside(Response response, const Api& api) {
+  if (api.token.empty() && api.varies.empty()) return response;
+  for (const Field& field : fields_of(response)) {
+    const auto is_named = [&](const std::string& name) { return boost::iequals(name, field.name); };
+    const bool is_token = is_named(api.token) && !response.token;
+    if (is_token) response.token.emplace(field.value);
+    if (!is_token && (std::ranges::none_of(api.varies, is_named) || has_error_word(tokens_of(field.text)))) continue;
+    erase_field(response.text, field.text);
+    erase_field(response.without_errors, field.text);
+  }
+  return response;
+}
+
+}  // namespace clio::api
