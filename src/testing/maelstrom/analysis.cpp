@@ -17,6 +17,7 @@
 #include "src/testing/maelstrom/analysis/error_text.hpp"
 #include "src/testing/maelstrom/analysis/evidence.hpp"
 #include "src/testing/maelstrom/analysis/results_text.hpp"
+#include "src/testing/maelstrom/claims.hpp"
 #include "src/testing/maelstrom/kafka_results.hpp"
 
 namespace clio::maelstrom {
@@ -162,11 +163,13 @@ WorkloadResults judge_workload(const Evidence& evidence) {
 
 struct OutcomeCounts {
   std::uint64_t ok = 0, fail = 0, info = 0;
+  std::uint64_t observations = 0;  // the failures with error 20 or 22, which report the state of a key
   const Recorded* first = nullptr;
 
   void add(const Recorded& operation) {
     if (first == nullptr) first = &operation;
     ++(operation.outcome == Outcome::ok ? ok : operation.outcome == Outcome::fail ? fail : info);
+    if (operation.error == jepsen::Error::missing_key || operation.error == jepsen::Error::mismatch) ++observations;
   }
   [[nodiscard]] std::string members() const {
     return member("count", ok + fail + info) + member("ok-count", ok) + member("fail-count", fail) + member("info-count", info);
@@ -187,10 +190,13 @@ std::string judge_outcomes(const Evidence& evidence, bool complete, std::vector<
   const auto add = [&](const char* part, const char* kind, const std::string& text, const Operations& operations) {
     if (complete) findings.emplace_back(evidence.finding(kind, text, operations)).part = part;
   };
+  // Under a weak model, a correct node may be too far behind for any cas to match.
+  const bool accepts_observations = clients_of(evidence.test()) != Clients::as_in_maelstrom;
   std::string functions;
   for (const auto& [function, counts] : by_function) {
-    functions += map_member(function, valid_member(counts.ok > 0 ? Validity::valid : Validity::invalid) + counts.members());
-    if (counts.ok > 0 || function == "crash") continue;  // kafka's replacement of a client never succeeds
+    const bool works = counts.ok > 0 || (accepts_observations && counts.observations > 0);
+    functions += map_member(function, valid_member(works ? Validity::valid : Validity::invalid) + counts.members());
+    if (works || function == "crash") continue;  // kafka's replacement of a client never succeeds
     add("stats", "never-succeeded",
         "No " + function + " succeeded: " + std::to_string(counts.fail) + " failed, and " + std::to_string(counts.info) +
             " had an unknown outcome." + commonest_error_text(evidence, function) + " Each kind of operation must succeed at least once.",

@@ -46,13 +46,13 @@ enum class Depth : std::uint8_t {
 };
 
 /// Checks a run. The clients' operations and results are taken only from the history, so this also works for runs that Maelstrom itself
-/// stored. `path` is the file name that explanations use for the history. Precondition: models_refusal(test.consistency_models) is
-/// `nullopt`.
+/// stored. `path` is the file name that explanations use for the history. Precondition: models_refusal() accepts the test's
+/// models.
 [[nodiscard]] Analysis analyze(const Test& test, const Run& run, Depth depth, const std::string& path = "history.edn");
 
-/// Validates --consistency-models, which must list one or more Elle models that Clio can check. Returns an error message with a suggestion,
-/// or `nullopt`.
-[[nodiscard]] std::optional<std::string> models_refusal(const std::vector<std::string>& names);
+/// Validates --consistency-models, which must list one or more Elle models that Clio can check. lin-kv also accepts the names in
+/// claims.hpp. Returns an error message with a suggestion, or `nullopt`.
+[[nodiscard]] std::optional<std::string> models_refusal(const std::vector<std::string>& names, Workload workload);
 
 /// Prints the nodes' protocol violations (Mistake), the findings with Clio's explanations, and the hints and notes. It also points out each
 /// finding that Maelstrom would not have reported.

@@ -146,6 +146,10 @@ class ScenarioFileReader {
     (void)members.required("f");
     Invocation invocation{.worker = worker.get<std::size_t>(), .f = members.text("f")};
     if (const ScenarioJson* const value = members.find("value")) invocation.value = value_in(*value, members.path("value"));
+    if (const ScenarioJson* const name = members.find("node")) {
+      if (test_.workload != Workload::lin_kv) throw WrongMember{members.path("node") + " is supported only by the lin-kv workload"};
+      invocation.node = index(node_named(*name, members.path("node")));
+    }
     members.nothing_else();
     return call_of(at, std::move(invocation));
   }
@@ -198,15 +202,18 @@ class ScenarioFileReader {
     return links;
   }
 
+  [[nodiscard]] run::Node node_named(const ScenarioJson& name, const std::string& where) const {
+    const auto found = std::find_if(test_.nodes.begin(), test_.nodes.end(), [&](const std::string& node) { return name == node; });
+    if (found == test_.nodes.end()) expected(where, name, "one of the nodes " + joined(test_.nodes, ", "));
+    return run::node_at(static_cast<std::size_t>(found - test_.nodes.begin()));
+  }
+
   [[nodiscard]] std::vector<run::Node> nodes(const ScenarioJson& names, const std::string& where) const {
     std::vector<run::Node> places;
     each(&names, where, [&](const ScenarioJson& name, const std::string& here) {
-      const auto found = std::find_if(test_.nodes.begin(), test_.nodes.end(), [&](const std::string& node) { return name == node; });
-      if (found == test_.nodes.end()) {
-        expected(here, name, "one of the nodes " + joined(test_.nodes, ", ", [](const std::string& node) { return node; }));
-      }
-      const run::Node place = run::node_at(static_cast<std::size_t>(found - test_.nodes.begin()));
-      if (std::find(places.begin(), places.end(), place) != places.end()) throw WrongMember{where + " has " + *found + " twice"};
+      const run::Node place = node_named(name, here);
+      if (std::find(places.begin(), places.end(), place) != places.end())
+        throw WrongMember{where + " has " + test_.nodes[index(place)] + " twice"};
       places.push_back(place);
     });
     if (places.empty()) expected(where, names, "at least one node");
@@ -223,9 +230,10 @@ std::string scenario_text(const Scenario& scenario, const Test& test) {
   const auto one_a_line = [](const auto& parts, const auto& members) {
     return parts.empty() ? "[]" : "[\n    {" + joined(parts, "},\n    {", members) + "}\n  ]";
   };
-  const auto operation = [](const Call& call) {
+  const auto operation = [&](const Call& call) {
     const Invocation planned = invocation_of(call);
-    return R"("at": )" + scenario_seconds(call.at) + R"(, "worker": )" + std::to_string(planned.worker) + R"(, "f": )" +
+    const std::string node = planned.node ? R"(, "node": )" + Value(test.nodes[*planned.node]).to_json() : "";
+    return R"("at": )" + scenario_seconds(call.at) + R"(, "worker": )" + std::to_string(planned.worker) + node + R"(, "f": )" +
            Value(planned.f).to_json() + (planned.value.is_null() ? "" : R"(, "value": )" + planned.value.to_json());
   };
   const auto fault = [&](const Fault& one) {

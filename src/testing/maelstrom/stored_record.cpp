@@ -1,6 +1,7 @@
 // Tested by tests/testing/gate/maelstrom_test.cpp.
 #include "src/testing/maelstrom/stored_record.hpp"
 
+#include <algorithm>
 #include <fstream>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -84,23 +85,27 @@ run::AnsweredShare last_updates(const History& history) {
 
 }  // namespace
 
+run::Contacts contacts_of(const Test& test, const std::vector<run::Invoked>& invoked, const History& history, OpId op) {
+  const std::int64_t* const process = history.process_name(history.process(op)).as_int();
+  if (process == nullptr || test.nodes.size() > run::kNodesMax) return {};
+  const auto found = std::ranges::lower_bound(invoked, std::uint64_t{history.line(op)}, {}, &run::Invoked::id);
+  const bool is_of_main_phase = found != invoked.end() && found->id == history.line(op);
+  const std::size_t worker = static_cast<std::size_t>(*process) % test.concurrency;
+  const run::Node node = run::node_at(test.node_of(is_of_main_phase ? invocation_of(found->call) : Invocation{.worker = worker}));
+  return {.asked = run::NodeSet().with(node), .heard = run::NodeSet().with(node), .last_heard = node};
+}
+
 run::Coverage coverage_of(const Test& test, const Run& run) {
   run::RunRecord record;
   add_history(run.history, "", record);
-  const auto node_of = [&](std::size_t process) { return process % test.concurrency % test.nodes.size(); };
   run::Coverage coverage{.runs = 1};
   if (const History* const history = record.history.get()) {
-    coverage = run::coverage_of(*history, test.nodes, [&](OpId op) {
-      const std::int64_t* const process = history->process_name(history->process(op)).as_int();
-      const bool is_known = process != nullptr && test.nodes.size() <= run::kNodesMax;
-      const run::NodeSet node = is_known ? run::NodeSet().with(run::node_at(node_of(static_cast<std::size_t>(*process)))) : run::NodeSet();
-      return run::Contacts{node, node};
-    });
+    coverage = run::coverage_of(*history, test.nodes, [&](OpId op) { return contacts_of(test, run.invoked, *history, op); });
     coverage.gaps = gaps_of(*history, catalogue());
     if (run.faults.empty()) coverage.write_after_faults = last_updates(*history);  // faults may last until the final reads
   } else {
     for (const run::Invoked& one : run.invoked) {
-      const run::Coverage::Names node{test.nodes[node_of(one.call.session)]};
+      const run::Coverage::Names node{test.nodes[test.node_of(invocation_of(one.call))]};
       coverage.count(invocation_of(one.call).f, one.outcome == "ok" ? run::Coverage::Outcome::ok : run::Coverage::Outcome::none, node,
                      node);
     }

@@ -10,6 +10,7 @@
 #include "src/simulator/scenario/time_units.hpp"
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
+#include "src/testing/maelstrom/claims.hpp"
 #include "src/testing/maelstrom/run.hpp"
 
 namespace clio::maelstrom {
@@ -72,7 +73,7 @@ Test with_seed(Test test, std::uint64_t seed) {
     if (!test.given.contains(option)) setting = static_cast<Value>(value);
   };
   const Micros scale = scale_of(test);
-  draw("--concurrency", test.concurrency, test.nodes.size() * (test.workload == Workload::lin_kv ? 2 : 1) * (1 + random.below(2)));
+  draw("--concurrency", test.concurrency, test.nodes.size() * (has_groups_of_clients(test) ? 2 : 1) * (1 + random.below(2)));
   // A worker waits up to 5 s for a node that is away.
   draw("--time-limit", test.time_limit, (random.across(12 * scale, 36 * scale) / kSecond + 24) * kSecond);
   draw("--rate", test.rate, std::ceil(static_cast<double>(random.across(400, 1200) * kSecond) / static_cast<double>(test.time_limit)));

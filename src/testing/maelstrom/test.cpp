@@ -46,12 +46,13 @@ Call call_of(Micros at, Invocation invocation) {
   return {.session = invocation.worker,
           .operation = reads ? run::Operation::read : run::Operation::write,
           .at = at,
-          .request = Value::object(std::move(request))};
+          .request = Value::object(std::move(request)),
+          .node = invocation.node};
 }
 
 Invocation invocation_of(const Call& call) {
   const std::string& f = *call.request.member("op")->as_string();
-  return {.worker = call.session, .f = f, .value = *call.request.member(f == "txn" ? "txn" : "value")};
+  return {.worker = call.session, .f = f, .value = *call.request.member(f == "txn" ? "txn" : "value"), .node = call.node};
 }
 
 Scenario Test::as_scenario() const {

@@ -57,6 +57,7 @@ struct Invocation {
   std::string f;     ///< as in the history: "broadcast", "cas", "txn"
   Value value = {};  ///< keywords are represented as strings: [["append", 1, 2], ["r", 1, null]]
   bool final = false;
+  std::optional<std::size_t> node = {};  ///< the node that receives the request, if the operation chooses one
 };
 /// call_of() converts an operation of the main phase to a scenario's Call, and invocation_of() converts it back. `at` is the planned start
 /// time; if the operation's worker is still busy then, the operation starts later.
@@ -96,6 +97,9 @@ struct Test {
   std::optional<Scenario> scenario = {};
 
   [[nodiscard]] Micros duration() const { return scenario ? scenario->duration : time_limit; }
+  [[nodiscard]] std::size_t node_of(const Invocation& invocation) const {
+    return invocation.node.value_or(invocation.worker % nodes.size());
+  }
   /// Describes the test as a Scenario with the test's seed. Unless `scenario` is set, the result lists no operations or faults, so they
   /// will be generated from the seed.
   [[nodiscard]] Scenario as_scenario() const;

@@ -12,6 +12,7 @@
 #include <deque>
 #include <utility>
 
+#include "src/testing/maelstrom/claims.hpp"
 #include "src/testing/maelstrom/clients/history_text.hpp"
 #include "src/testing/maelstrom/clients/operations.hpp"
 #include "src/testing/maelstrom/clients/topology.hpp"
@@ -238,6 +239,9 @@ class WorkerPool final : public Workers {
     --free_;
     worker.invocation = std::move(invocation);
     worker.shown = operations_->shown(worker.invocation);
+    const std::size_t node = test_.node_of(worker.invocation);
+    if (worker.invocation.node) worker.shown.more += ", :node " + string_literal(test_.nodes[node]);
+    worker.client->move_to(node);
     worker.number = invocations_++;
     record(worker, "invoke", worker.shown.value, "");
     around_.journal.of_operation(Journal::What::invoked, {index, worker.number}, worker.shown.command);
@@ -347,7 +351,7 @@ std::optional<std::string> Workers::refusal(const Test& test) {
         std::pair{"--max-txn-length", test.max_txn_length}, std::pair{"--max-writes-per-key", test.max_writes_per_key}}) {
     if (value == 0) return std::string(option) + " is 0; expected 1 or more";
   }
-  if (const std::size_t group = 2 * test.nodes.size(); test.workload == Workload::lin_kv && test.concurrency % group != 0) {
+  if (const std::size_t group = 2 * test.nodes.size(); has_groups_of_clients(test) && test.concurrency % group != 0) {
     return "the number of clients is " + std::to_string(test.concurrency) + ", but lin-kv needs a multiple of " + std::to_string(group) +
            ", because each key has a reader and a writer at every node; pass --concurrency 2n (or 4n, 6n, ...)";
   }

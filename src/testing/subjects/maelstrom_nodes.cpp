@@ -190,7 +190,10 @@ std::vector<Scenario> MaelstromNodes::forms_of(const Scenario& stretch) const {
   for (std::size_t by = 0; by < std::min<std::size_t>(nodes, 5); ++by) {
     Scenario turned = stretch;  // what happened to node i happens to node i + `by`
     const auto turn = [&](Node& node) { node = node_at((index(node) + by) % nodes); };
-    for (Call& call : *turned.plan) call.session = call.session / nodes * nodes + (call.session + by) % nodes;
+    for (Call& call : *turned.plan) {
+      call.session = call.session / nodes * nodes + (call.session + by) % nodes;
+      if (call.node) call.node = (*call.node + by) % nodes;
+    }
     for (Fault& fault : *turned.schedule) {
       for (Node& node : fault.nodes) turn(node);
       for (auto& [from, to] : fault.blocked) turn(from), turn(to);

@@ -118,5 +118,13 @@ TEST_F(MaelstromAgainstBase, FailsIfTheOptionsAskLess) {
   EXPECT_FALSE(asks_less("--availability 1", "--availability $SHARE --consistency-models $MODELS"));
 }
 
+TEST_F(MaelstromAgainstBase, FailsIfLinKvClaimsLess) {
+  before_.options = "--consistency-models sequential";
+  now_.options = "--consistency-models causal";
+  EXPECT_EQ(weakenings(), Texts{"s: --consistency-models is weaker: sequential before, causal now"});
+  now_.options = "-w lin-kv";
+  EXPECT_EQ(weakenings(), Texts());
+}
+
 }  // namespace
 }  // namespace clio::gate

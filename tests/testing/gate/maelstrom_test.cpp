@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text/shell_word.hpp"
+#include "src/testing/gate/config/maelstrom_options.hpp"
 #include "src/testing/gate/results/result.hpp"
 #include "tests/analysis/report/json_schema.hpp"
 #include "tests/support/paths.hpp"
@@ -45,6 +46,20 @@ TEST(MaelstromSubject, GetsNoFaultSetIfItHasItsOwnNemesis) {
   ASSERT_EQ(config.cases.size(), 1U);
   EXPECT_EQ(config.cases[0].name(), "s / fast");
   EXPECT_TRUE(config.warnings.at(0).starts_with("faults.none has no effect"));
+}
+
+TEST(MaelstromSubject, PassesWeakerModelsToLinKv) {
+  const auto models_of = [](const std::string& options, const std::string& expectation) {
+    const Config config = maelstrom_config(R"("maelstrom": "--bin ./n )" + options + "\", " + expectation).value();
+    return MaelstromOptions{config.cases.at(0).runs->describe(1).command, ""}.value("--consistency-models").value_or("");
+  };
+  EXPECT_EQ(models_of("-w lin-kv", R"("keeps": ["causal", "sequential"])"), "sequential,causal");
+  EXPECT_EQ(models_of("", R"("keeps": ["causal"], "caught": ["sequential"])"), "causal");
+  EXPECT_EQ(models_of("", R"("canary": true, "caught": ["sequential"])"), "sequential");
+  EXPECT_EQ(models_of("", R"("keeps": ["bounded-staleness"], "staleness": "1s")"), "none");
+  EXPECT_EQ(models_of("--consistency-models pram", R"("keeps": ["causal"])"), "pram");
+  EXPECT_EQ(models_of("", R"("keeps": ["causal", "linearizable"])"), "");
+  for (const char* options : {"-w g-set", "$OPTIONS"}) EXPECT_EQ(models_of(options, R"("keeps": ["sequential"])"), "") << options;
 }
 
 TEST(MaelstromSubject, IsRefusedWithTheReason) {

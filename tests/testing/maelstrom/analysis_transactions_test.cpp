@@ -132,11 +132,13 @@ TEST(TransactionVerdict, IsUnknownWhereNothingIsTestedOrDecided) {
 }
 
 TEST(TransactionVerdict, RefusesModelsByName) {
-  EXPECT_EQ(models_refusal({"read-uncommitted", "PL-SI", "strong-session-serializable", "repeatable-read"}), std::nullopt);
-  EXPECT_TRUE(has_part(models_refusal({"serializible"}).value_or(""), "\"serializible\" is not supported; did you mean serializable?"));
+  EXPECT_EQ(models_refusal({"read-uncommitted", "PL-SI", "strong-session-serializable", "repeatable-read"}, Workload::txn_rw_register),
+            std::nullopt);
+  EXPECT_TRUE(has_part(models_refusal({"serializible"}, Workload::txn_rw_register).value_or(""),
+                       "\"serializible\" is not supported; did you mean serializable?"));
   for (const char* name : {"causal-cerone", "linearizable", "eventual-consistency", ""})
-    EXPECT_NE(models_refusal({name}), std::nullopt) << name;
-  EXPECT_NE(models_refusal({}), std::nullopt);
+    EXPECT_NE(models_refusal({name}, Workload::txn_rw_register), std::nullopt) << name;
+  EXPECT_NE(models_refusal({}, Workload::txn_rw_register), std::nullopt);
 }
 
 /// A totally available store of registers. Random steps run transactions and deliver their writes in any order.

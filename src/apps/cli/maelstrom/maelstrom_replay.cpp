@@ -60,7 +60,7 @@ std::string scenario_lines(const Scenario& scenario, const Test& test) {
   }
   for (const Call& call : *scenario.plan) {
     const Invocation operation = invocation_of(call);
-    const std::string& node = test.nodes[operation.worker % test.nodes.size()];
+    const std::string& node = test.nodes[test.node_of(operation)];
     const std::string value = operation.value.is_null() ? "" : " " + operation.value.to_json();
     events.emplace_back(call.at, "worker " + std::to_string(operation.worker) + " sends to " + node + ": " + operation.f + value);
   }

@@ -15,6 +15,7 @@
 #include "src/support/text/secrets.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/support/text/words.hpp"
+#include "src/testing/maelstrom/claims.hpp"
 #include "src/testing/maelstrom/page.hpp"
 #include "src/testing/maelstrom/run_record.hpp"
 #include "src/testing/maelstrom/swarm.hpp"
@@ -79,6 +80,10 @@ std::string first_lines(const Request& request, std::uint64_t seed, std::size_t 
   const std::string faults = test.swarm ? test.swarm->list + ", at a time scale of " + milliseconds_text(test.swarm->scale)
                                         : joined(test.nemeses, ", ", nemesis_name);
   text += "Faults: " + (test.scenario ? "from the scenario" : faults.empty() ? "none" : faults) + ".\n";
+  if (const Clients clients = clients_of(test); clients != Clients::as_in_maelstrom) {
+    text += "Models: " + joined(test.consistency_models, ", ") + ". ";
+    text += clients == Clients::moving ? "Clients move between nodes.\n" : "Each client stays at one node.\n";
+  }
   if (test.swarm && count == 1) {
     Test drawn = with_seed(test, seed);
     drawn.given.insert(std::begin(kDrawnOptions), std::end(kDrawnOptions));

@@ -8,7 +8,7 @@
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/testing/gate/config/maelstrom_options.hpp"
-#include "src/testing/maelstrom/test.hpp"
+#include "src/testing/maelstrom/claims.hpp"
 
 namespace clio::gate {
 namespace {
@@ -39,6 +39,14 @@ bool asks_fewer_models(const std::string& before, const std::string& now) {
   });
 }
 
+bool claims_less(const std::string& before, const std::string& now) {
+  if (before.find('$') != std::string::npos) return false;
+  const std::vector<const Model*> are = maelstrom::claimed_models(split_at_commas(now));
+  return std::ranges::any_of(maelstrom::claimed_models(split_at_commas(before)), [&](const Model* was) {
+    return std::ranges::none_of(are, [&](const Model* is) { return implies(*is, *was); });
+  });
+}
+
 /// Nothing if it is no number, such as a variable of the shell.
 std::optional<double> asked_availability(const std::optional<std::string>& word) {
   if (!word || word == "total") return word ? 1.0 : 0.0;
@@ -57,6 +65,7 @@ void compare_maelstrom_promises(const CaseResult& before, const CaseResult& now,
   const std::string usual = joined(maelstrom::Test().consistency_models, ",");
   const std::string were = was.value("--consistency-models").value_or(usual), are = is.value("--consistency-models").value_or(usual);
   if (is.value("--workload").value_or("").starts_with("txn-") && asks_fewer_models(were, are)) weakened("--consistency-models", were, are);
+  if (was.is_lin_kv() && is.is_lin_kv() && claims_less(were, are)) weakened("--consistency-models", were, are);
 
   const std::optional<std::string> from = was.value("--availability"), to = is.value("--availability");
   if (asked_availability(to).value_or(1) < asked_availability(from).value_or(0))

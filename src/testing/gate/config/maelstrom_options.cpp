@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <iterator>
 #include <sstream>
 #include <utility>
@@ -11,6 +12,7 @@
 #include "src/support/json/members.hpp"
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
+#include "src/testing/maelstrom/claims.hpp"
 #include "src/testing/maelstrom/swarm.hpp"
 #include "src/testing/maelstrom/test.hpp"
 
@@ -78,6 +80,12 @@ std::optional<std::string> MaelstromOptions::value(std::string_view option) cons
   return found;
 }
 
+bool MaelstromOptions::is_lin_kv() const {
+  if (const std::optional<std::string> workload = value("--workload")) return *workload == name_of(maelstrom::Workload::lin_kv);
+  const auto may_select_workload = [](const std::string& word) { return word.starts_with("-w") || word.find_first_of("$`") != word.npos; };
+  return std::ranges::none_of(words_between_spaces(text), may_select_workload);
+}
+
 std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const std::string& where) {
   if (faults == "none") return {};
   if (run::names_swarm(faults)) {
@@ -112,6 +120,16 @@ std::string options_of_case(const MaelstromOptions& subject, const MaelstromOpti
   std::vector<std::string> parts{workload.text, nemesis, subject.text};  // the subject's may end with arguments for the node
   std::erase(parts, "");
   return joined(parts, " ");
+}
+
+std::string options_for_models(const std::string& options, const std::vector<const Model*>& models) {
+  const MaelstromOptions given{options, ""};
+  if (models.empty() || !given.is_lin_kv() || given.has("--consistency-models")) return options;
+  const auto is_tested = [&](const Model* model) { return std::ranges::count(models, model) > 0; };
+  if (is_tested(&kLinearizable) || is_tested(&kStrictSerializable)) return options;
+  std::vector<const Model*> claimed = maelstrom::claimable_models();
+  std::erase_if(claimed, std::not_fn(is_tested));
+  return "--consistency-models " + (claimed.empty() ? std::string(maelstrom::kNoModel) : joined(claimed, ",", &Model::id)) + " " + options;
 }
 
 }  // namespace clio::gate

@@ -301,6 +301,15 @@ class SubjectReader {
     }
   }
 
+  /// An invalid run fails any case but a canary, so only a canary passes the models that it expects to be violated.
+  static void pass_models_to_maelstrom(Case& one) {
+    if (one.expect.breaks_invariant) return;
+    std::vector<const Model*> models = one.expect.keeps;
+    if (one.canary) models.insert(models.end(), one.expect.caught.begin(), one.expect.caught.end());
+    std::string& options = std::get<MaelstromProgram>(one.what).options;
+    options = options_for_models(options, models);
+  }
+
   void add_case(Case one) {
     const std::string with = where_ + (one.workload.empty() ? "" : " with workload " + one.workload);
     if (const std::optional<std::string> objection = run::FaultProfiles(one).objection(spelling_of_members()))
@@ -308,6 +317,7 @@ class SubjectReader {
     const bool lists_objects = std::ranges::any_of(one.given.lists, [](const auto& list) { return list.first == "object"; });
     if (one.reading.object_name.empty() && !lists_objects) load_object(one.scenario.workload.object, "the object of " + with, one);
     read_expectation(subject_, one);
+    if (one.is(kMaelstrom)) pass_models_to_maelstrom(one);
     one.reading.staleness = one.expect.staleness;
     if (one.reading.version_order && takes(one, "version-order")) one.scenario.workload.version_order = true;  // so kept runs declare it
     using run::judges_cas;

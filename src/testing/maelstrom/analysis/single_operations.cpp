@@ -4,10 +4,12 @@
 #include <set>
 #include <utility>
 
+#include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/maelstrom/analysis/error_text.hpp"
 #include "src/testing/maelstrom/analysis/evidence.hpp"
 #include "src/testing/maelstrom/analysis/results_text.hpp"
+#include "src/testing/maelstrom/claims.hpp"
 #include "src/testing/maelstrom/clients/client.hpp"
 
 namespace clio::maelstrom::judging {
@@ -94,6 +96,17 @@ std::string verdicts_by_key(const Evidence& evidence, const Judgement& judgement
     if (answer == Answer::violated) failures.append(name).append(" ");
   }
   return map_member("results", results) + member("failures", "[" + failures + "]");
+}
+
+/// The weakest model that is violated, because its violation explains those of the stronger ones. Otherwise, one that is undecided.
+std::optional<Finding> finding_of_weakest(const Evidence& evidence, const Judgement& judgement, const std::vector<const Model*>& models) {
+  std::optional<Finding> undecided;
+  for (auto model = models.rbegin(); model != models.rend(); ++model) {
+    std::optional<Finding> finding = evidence.finding_of(judgement, **model);
+    if (finding && finding->validity == Validity::invalid) return finding;
+    if (!undecided) undecided = std::move(finding);
+  }
+  return undecided;
 }
 
 }  // namespace
@@ -183,13 +196,15 @@ WorkloadResults judge_unique_ids(const Evidence& evidence) {
 }
 
 WorkloadResults judge_lin_kv(const Evidence& evidence) {
+  const std::vector<const Model*> models = claimed_models(evidence.test().consistency_models);
+  if (models.empty()) return {};
   ReadOptions options;
   options.initial = Value();  // these are registers, even if a node answers only lists or 0
-  Judgement judgement = evidence.judged(evidence.read(options), {&kLinearizable});
-  std::optional<Finding> finding = evidence.finding_of(judgement, kLinearizable);
+  Judgement judgement = evidence.judged(evidence.read(options), models);
+  std::optional<Finding> finding = finding_of_weakest(evidence, judgement, models);
   if (std::optional<History> exact = finding ? std::nullopt : with_missing_keys_read(evidence, judgement.history())) {
-    Judgement second = evidence.judged(*std::move(exact), {&kLinearizable});
-    finding = evidence.finding_of(second, kLinearizable);
+    Judgement second = evidence.judged(*std::move(exact), models);
+    finding = finding_of_weakest(evidence, second, models);
     if (finding && finding->validity == Validity::invalid) {
       finding->text +=
           " A cas got error 20 (key-does-not-exist) although its key existed; Clio treats that cas as a read that found no value.";
@@ -197,6 +212,11 @@ WorkloadResults judge_lin_kv(const Evidence& evidence) {
     }
   }
   WorkloadResults results;
+  if (models.front() != &kLinearizable) {
+    results.after_valid = member("models", "[:" + joined(models, " :", &Model::id) + "]");
+    results.take(std::move(judgement), std::move(finding));
+    return results;
+  }
   if (evidence.in_full() && judgement.judged()) results.after_valid = verdicts_by_key(evidence, judgement);
   if (evidence.in_full() && finding && finding->validity == Validity::invalid) {
     ReadOptions as_knossos = options;

@@ -17,6 +17,7 @@
 #include "src/testing/maelstrom/analysis/evidence.hpp"
 #include "src/testing/maelstrom/analysis/results_text.hpp"
 #include "src/testing/maelstrom/analysis/write_cycles.hpp"
+#include "src/testing/maelstrom/claims.hpp"
 
 namespace clio::maelstrom {
 namespace judging {
@@ -320,17 +321,20 @@ WorkloadResults judge_transactions(const Evidence& evidence) {
 
 }  // namespace judging
 
-std::optional<std::string> models_refusal(const std::vector<std::string>& names) {
+std::optional<std::string> models_refusal(const std::vector<std::string>& names, Workload workload) {
   if (names.empty()) return "--consistency-models needs a model, such as strict-serializable";
   std::vector<std::string_view> known;
   for (const ElleModel& model : judging::decidable_elle_models()) known.push_back(model.name);
+  std::vector<std::string_view> of_registers{kNoModel};
+  for (const Model* model : claimable_models()) of_registers.push_back(model->id);
+  if (workload == Workload::lin_kv) known.insert(known.end(), of_registers.begin(), of_registers.end());
   for (const std::string& name : names) {
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
-    const std::string hint = did_you_mean(name, known);
-    return "--consistency-models \"" + name + "\" is not supported; " +
-           (hint.empty()
-                ? "the common models are strict-serializable, serializable, snapshot-isolation, read-committed and read-uncommitted"
-                : hint);
+    const std::string refused = "--consistency-models \"" + name + "\" is not supported; ";
+    if (std::ranges::count(of_registers, name) > 0) return refused + "only the lin-kv workload accepts it";
+    if (const std::string hint = did_you_mean(name, known); !hint.empty()) return refused + hint;
+    if (workload == Workload::lin_kv) return refused + "the common models are linearizable, sequential, causal-convergent and causal";
+    return refused + "the common models are strict-serializable, serializable, snapshot-isolation, read-committed and read-uncommitted";
   }
   return std::nullopt;
 }

@@ -71,7 +71,8 @@ struct Surroundings {
   Attendance& attendance;
 };
 
-/// A client of one node, with at most one pending request. The object must not be moved or destroyed while the runtime is running.
+/// A client of one node at a time, with at most one pending request. The object must not be moved or destroyed while the runtime is
+/// running.
 class Client {
  public:
   using Then = std::function<void(const Reply&)>;
@@ -83,6 +84,8 @@ class Client {
 
   /// Attributes later requests and their replies to `operation` in the trace. Requests sent before the first begin() are not traced.
   void begin(const Journal::Operation& operation) { operation_ = operation; }
+  /// Sends later requests to this node. The client keeps its name. Precondition: no request is pending.
+  void move_to(std::size_t node) { node_ = node; }
   /// Sends a request. The callback `then` is always called asynchronously, and may send the next request.
   void ask(Request request, Then then);
 

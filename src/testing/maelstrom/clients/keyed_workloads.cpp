@@ -3,33 +3,19 @@
 #include <set>
 #include <utility>
 
+#include "src/testing/maelstrom/claims.hpp"
 #include "src/testing/maelstrom/clients/history_text.hpp"
 #include "src/testing/maelstrom/clients/operations.hpp"
 
 namespace clio::maelstrom::clients {
 namespace {
 
-/// With n nodes, each group of 2n workers shares a key. Its first n workers read, and the others write.
-class RegisterOperations final : public SingleRequests {
+/// The requests of lin-kv.
+class RegisterRequests : public SingleRequests {
  public:
-  explicit RegisterOperations(const Test& test) : test_(test), group_size_(2 * test.nodes.size()) {
-    while (groups_.size() * group_size_ < test.concurrency) groups_.push_back({.key = next_key_++});
-  }
+  explicit RegisterRequests(const Test& test) : test_(test) {}
 
-  [[nodiscard]] Habits habits() const override {
-    return {.team_size = test_.nodes.size(), .keeps_client = true, .timeout = std::max(10 * test_.latency, kSecond)};
-  }
-
-  Invocation draw(std::size_t worker, Micros /*elapsed*/, run::Random& random) override {
-    // Every unknown outcome makes the key harder to check, so Jepsen lets only so many processes use it.
-    constexpr std::size_t kProcessesPerKey = 20;
-    Group& group = groups_[worker / group_size_];
-    if (group.unknown != 0 && group_size_ + group.unknown > kProcessesPerKey) group = {.key = next_key_++};
-    if (worker % group_size_ < test_.nodes.size()) return {worker, "read", Value::Array{group.key, nullptr}};
-    const std::int64_t value = random.between(0, 4);
-    if (random.below(3) == 0) return {worker, "write", Value::Array{group.key, value}};
-    return {worker, "cas", Value::Array{group.key, Value::Array{value, random.between(0, 4)}}};
-  }
+  [[nodiscard]] Habits habits() const override { return {.keeps_client = true, .timeout = std::max(10 * test_.latency, kSecond)}; }
 
   std::optional<std::string> objection(const Invocation& planned) override {
     if (const Value::Array* const pair = tuple_of(planned.value, 2); pair != nullptr && pair->front().as_int() != nullptr) {
@@ -51,20 +37,7 @@ class RegisterOperations final : public SingleRequests {
     return text;
   }
 
-  void perform(const Invocation& invocation, Client& client, Done done) override {
-    Group& group = groups_[invocation.worker / group_size_];
-    SingleRequests::perform(invocation, client, [&group, done = std::move(done)](Completion completion) {
-      if (completion.type == Completion::Type::info) ++group.unknown;
-      done(std::move(completion));
-    });
-  }
-
- private:
-  struct Group {
-    std::int64_t key = 0;
-    std::size_t unknown = 0;  // outcomes since it took the key
-  };
-
+ protected:
   [[nodiscard]] Request request(const Invocation& invocation) const override {
     const Value::Array& pair = *invocation.value.as_array();
     const std::string key = R"("key":)" + pair[0].to_json();
@@ -79,9 +52,97 @@ class RegisterOperations final : public SingleRequests {
   }
 
   const Test& test_;
+};
+
+/// With n nodes, each group of 2n workers shares a key. Its first n workers read, and the others write.
+class RegisterOperations final : public RegisterRequests {
+ public:
+  explicit RegisterOperations(const Test& test) : RegisterRequests(test), group_size_(2 * test.nodes.size()) {
+    while (groups_.size() * group_size_ < test.concurrency) groups_.push_back({.key = next_key_++});
+  }
+
+  [[nodiscard]] Habits habits() const override {
+    Habits habits = RegisterRequests::habits();
+    habits.team_size = test_.nodes.size();
+    return habits;
+  }
+
+  Invocation draw(std::size_t worker, Micros /*elapsed*/, run::Random& random) override {
+    // Every unknown outcome makes the key harder to check, so Jepsen lets only so many processes use it.
+    constexpr std::size_t kProcessesPerKey = 20;
+    Group& group = groups_[worker / group_size_];
+    if (group.unknown != 0 && group_size_ + group.unknown > kProcessesPerKey) group = {.key = next_key_++};
+    if (worker % group_size_ < test_.nodes.size()) return {worker, "read", Value::Array{group.key, nullptr}};
+    const std::int64_t value = random.between(0, 4);
+    if (random.below(3) == 0) return {worker, "write", Value::Array{group.key, value}};
+    return {worker, "cas", Value::Array{group.key, Value::Array{value, random.between(0, 4)}}};
+  }
+
+  void perform(const Invocation& invocation, Client& client, Done done) override {
+    Group& group = groups_[invocation.worker / group_size_];
+    SingleRequests::perform(invocation, client, [&group, done = std::move(done)](Completion completion) {
+      if (completion.type == Completion::Type::info) ++group.unknown;
+      done(std::move(completion));
+    });
+  }
+
+ private:
+  struct Group {
+    std::int64_t key = 0;
+    std::size_t unknown = 0;  // outcomes since it took the key
+  };
+
   std::size_t group_size_;
   std::int64_t next_key_ = 0;
   std::vector<Group> groups_;
+};
+
+/// For models that are weaker than linearizability. These constrain a client only through its own operations, so every worker reads and
+/// writes all keys. Values are unique, so that each read identifies its write.
+class SessionOperations final : public RegisterRequests {
+ public:
+  explicit SessionOperations(const Test& test)
+      : RegisterRequests(test), models_(claimed_models(test.consistency_models)), clients_(clients_of(test)), keys_(test) {}
+
+  [[nodiscard]] Habits habits() const override {
+    Habits habits = RegisterRequests::habits();
+    habits.final_phase = claims(kEventual);
+    return habits;
+  }
+
+  Invocation draw(std::size_t worker, Micros /*elapsed*/, run::Random& random) override {
+    Invocation invocation = draw_request(worker, random);
+    if (clients_ == Clients::moving) invocation.node = random.below(test_.nodes.size());
+    return invocation;
+  }
+
+  std::optional<FinalStep> final_step(std::size_t worker, std::size_t completed, Micros /*elapsed*/) override {
+    if (completed == used_keys_.size()) return std::nullopt;
+    const std::int64_t key = *std::next(used_keys_.begin(), static_cast<std::ptrdiff_t>(completed));
+    return FinalStep{.invocation = {.worker = worker, .f = "read", .value = Value::Array{key, nullptr}, .final = true}};
+  }
+
+  void perform(const Invocation& invocation, Client& client, Done done) override {
+    used_keys_.insert(*invocation.value.as_array()->front().as_int());
+    SingleRequests::perform(invocation, client, std::move(done));
+  }
+
+ private:
+  [[nodiscard]] bool claims(const Model& model) const { return std::ranges::count(models_, &model) > 0; }
+
+  Invocation draw_request(std::size_t worker, run::Random& random) {
+    const auto [key, written] = keys_.draw(random);
+    if (!written) return {worker, "read", Value::Array{key, nullptr}};
+    // Only a store with one order of all operations can implement cas. It expects the previous value that was generated for its key.
+    const bool may_compare = claims(kSequential) && *written > 1;
+    if (may_compare && random.below(4) == 0) return {worker, "cas", Value::Array{key, Value::Array{*written - 1, *written}}};
+    return {worker, "write", Value::Array{key, *written}};
+  }
+
+  std::vector<const Model*> models_;
+  Clients clients_;
+  KeyPool keys_;
+  std::set<std::int64_t> used_keys_;
 };
 
 class TransactionOperations final : public SingleRequests {
@@ -140,7 +201,10 @@ class TransactionOperations final : public SingleRequests {
 
 }  // namespace
 
-std::unique_ptr<Operations> register_operations(const Test& test) { return std::make_unique<RegisterOperations>(test); }
+std::unique_ptr<Operations> register_operations(const Test& test) {
+  if (has_groups_of_clients(test)) return std::make_unique<RegisterOperations>(test);
+  return std::make_unique<SessionOperations>(test);
+}
 
 std::unique_ptr<Operations> transaction_operations(const Test& test) { return std::make_unique<TransactionOperations>(test); }
 

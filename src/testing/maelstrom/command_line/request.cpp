@@ -256,7 +256,7 @@ Test test_of(const Words& words) {
   if (const std::optional<std::string> models = words.value("--consistency-models")) {
     test.consistency_models = list_items(*models);
     if (test.consistency_models.empty()) refuse_value("--consistency-models", *models, "expected a model, such as serializable");
-    if (const auto why = models_refusal(test.consistency_models)) throw UsageError(*why);
+    if (const auto why = models_refusal(test.consistency_models, test.workload)) throw UsageError(*why);
   }
 
   test.seed = whole_option(words, "--seed", 0, kSeedMax).value_or(test.seed);

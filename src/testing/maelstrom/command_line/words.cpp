@@ -19,7 +19,12 @@ OptionRow availability_row(const std::string& group, const std::string& usual) {
   return {"--availability", "", "FRACTION", group, usual, "The fraction of operations that must succeed, from 0 to 1; 'total' means all"};
 }
 OptionRow models_row(const std::string& group, const std::string& usual) {
-  return {"--consistency-models", "", "LIST", group, usual, "Models that transactions must satisfy: Elle's names, separated by commas"};
+  return {"--consistency-models",
+          "",
+          "LIST",
+          group,
+          usual,
+          "Models to check, separated by commas: Elle's names for transactions, or for lin-kv a model such as sequential or causal"};
 }
 OptionRow colour_row(const std::string& group) {
   return {"--color", "", "auto|always|never", group, "auto", "When to use colours; auto means on a terminal, unless NO_COLOR is set"};
@@ -38,7 +43,7 @@ std::vector<OptionRow> rows_of_test() {
       {"--concurrency", "", "N", load, "1n", "Number of clients; 2n means two per node"},
       {"--time-limit", "", "SECONDS", load, "60", "Duration of the main phase"},
       {"--rate", "", "N", load, "5", "Operations per second, across all clients"},
-      {"--key-count", "", "N", load, "10", "Number of keys in use at a time, in the transaction and kafka workloads"},
+      {"--key-count", "", "N", load, "10", "Number of keys in use at a time, for transactions, kafka, and lin-kv with a weaker model"},
       {"--max-txn-length", "", "N", load, "4", "Maximum number of steps in a transaction"},
       {"--max-writes-per-key", "", "N", load, "16", "Number of writes to a key before a new key replaces it"},
       {"--topology", "", joined(kTopologyNames, "|"), load, "grid", "The topology that the broadcast workload suggests to the nodes",
