@@ -234,6 +234,7 @@ class Investigation {
     std::optional<run::RunRecord> record = repeated(scenario, site);
     const run::Finding* const own = record ? own_finding(run_, record->findings) : nullptr;
     if (record) take_course(*record, as_run(scenario, *record));
+    if (record) show_own_finding(*record, subject_.traits().judged);
     if (!record || kept_.shrunk_under || (!of_model && (own == nullptr || own->grade == Grade::undecided))) return;
     if (!of_model && !own->repeats.empty() && own->what != run_.what) {
       failure_.shrinking = "the run also has a known failure with the same message except for its numbers, and shrinking could confuse the two failures";
@@ -299,16 +300,26 @@ class Investigation {
     subject_.report_smallest(kept_.site.folder, run_.seed);
     smallest_ = shrunk.smallest, smallest_findings_ = record.findings;
     if (subject_.traits().validates && (about_ == nullptr || !record.history || !violates(*record.history))) {
-      if (!record.findings.empty()) failure_.remarks.push_back("In " + subject_.traits().smallest.history + ": " + record.findings.front().what + ".");
+      show_own_finding(record, subject_.traits().smallest.history);
+      const bool says_more = !record.findings.empty() && record.findings.front().what != failure_.what;
+      if (says_more) failure_.remarks.push_back("In " + subject_.traits().smallest.history + ": " + record.findings.front().what + ".");
       return;
     }
     failure_.history = subject_.traits().smallest.history;
     small_history_ = with_lines(record.history);
   }
 
+  /// A subject that validates may reject a run without naming one of Clio's models. There is then no counterexample to show.
+  void show_own_finding(const run::RunRecord& record, const std::string& file) {
+    if (!subject_.traits().validates || about_ != nullptr || !record.history) return;
+    const run::Finding* const own = own_finding(run_, record.findings);
+    if (own != nullptr) failure_.timeline = timeline_of(*record.history, operations_to_show(*own, subject_, record), course_, file);
+  }
+
   /// The report is about this run from now on.
   void take_course(const run::RunRecord& record, const run::Scenario& scenario) {
     course_ = {record.schedule, record.contacts, scenario.roles, case_.simulated_servers() && scenario.faults.forgets != 0};
+    add_wording(course_, subject_, scenario, record);
     for (const run::HeldThread& held : record.held) {  // a thread is paused only from the moment when it reaches the fault's site
       const auto fault = std::ranges::find(course_.faults, held.fault);
       if (fault != course_.faults.end()) fault->at = held.from, fault->until = held.to;

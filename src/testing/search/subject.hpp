@@ -88,6 +88,12 @@ struct SurveyFailure {
 /// The file in which the scenario of a SurveyFailure is saved.
 inline constexpr const char* kSurveyFile = "survey.json";
 
+/// A fault in words, with its times on the clock of the history, in microseconds.
+struct WordedFault {
+  Time at = 0, until = 0;
+  std::string text;
+};
+
 /// Stands for the path of clio in a generated shell command.
 inline constexpr std::string_view kClio = "\"$clio\"";
 
@@ -166,6 +172,12 @@ class Subject {
     const bool loses_power = fault.kind == Fault::Kind::crash && !fault.kill && !traits().in_memory && scenario.faults.forgets != 0;
     const std::string text = fault_in_words(fault, scenario.roles);
     return loses_power ? as_power_failure(text) : text;
+  }
+  /// Returns the run's faults for a timeline. Returns `nullopt` if label_of() describes RunRecord::schedule, and its clock is the
+  /// history's.
+  [[nodiscard]] virtual std::optional<std::vector<WordedFault>> worded_faults(const Scenario& /*scenario*/,
+                                                                              const RunRecord& /*record*/) const {
+    return std::nullopt;
   }
   /// Returns the possible numbers of nodes for each group (role) of the cluster, in ascending order. Empty if the numbers are fixed.
   [[nodiscard]] virtual std::vector<std::vector<std::size_t>> cluster_sizes() const { return {}; }

@@ -139,6 +139,9 @@ RunRecord MaelstromNodes::run_apart(const Scenario& scenario, const Site& site) 
     for (std::string* text : {&finding.line, &finding.fatal_line, &finding.crash_report_line}) *text = Secrets(options_).hidden_in(*text);
   }
   record.take_course_from(*std::move(told));
+  const maelstrom::Test seeded = with_seed(test(), scenario.seed);
+  for (std::size_t op = 0; record.history && op < record.history->size(); ++op)
+    record.contacts.push_back(contacts_of(seeded, record.invoked, *record.history, id_at<OpId>(op)));
   return end ? record : with_reason_of(end.error(), std::move(record));
 }
 
@@ -182,6 +185,20 @@ std::optional<std::size_t> MaelstromNodes::invocation_of(const RunRecord& record
 std::string MaelstromNodes::fault_text(const Scenario& /*scenario*/, const Fault& fault) const {
   const auto seconds = [](Time time) { return decimals(static_cast<double>(time) / kSecond, 3) + " s"; };
   return text_of(fault, test()) + " from " + seconds(fault.at) + " to " + seconds(fault.until);
+}
+
+std::optional<std::vector<WordedFault>> MaelstromNodes::worded_faults(const Scenario& scenario, const RunRecord& record) const {
+  std::vector<WordedFault> faults;
+  if (!record.history || record.history->size() == 0) return faults;
+  const std::optional<std::size_t> first = invocation_of(record, OpId{0});
+  if (!first) return faults;
+  // The history's clock includes the start of the nodes. The first operation is never late, so it relates the two clocks.
+  const Time began = microseconds_of(record.history->call(OpId{0}), record.history->header().time_unit) - record.invoked[*first].began;
+  // A fault that reaches the duration lasts until the last operation has completed.
+  const Time end = std::max(scenario.duration, std::ranges::max(record.invoked, {}, &Invoked::ended).ended);
+  for (const Fault& fault : record.schedule)
+    faults.push_back({began + fault.at, began + (fault.until < scenario.duration ? fault.until : end), text_of(fault, test())});
+  return faults;
 }
 
 std::vector<Scenario> MaelstromNodes::forms_of(const Scenario& stretch) const {

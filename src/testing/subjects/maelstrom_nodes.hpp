@@ -35,6 +35,7 @@ class MaelstromNodes final : public Subject {
   [[nodiscard]] std::optional<std::size_t> invocation_of(const RunRecord& record, OpId op) const override;
   [[nodiscard]] std::string node_name(const Scenario& /*scenario*/, std::size_t node) const override { return test().nodes.at(node); }
   [[nodiscard]] std::string fault_text(const Scenario& scenario, const Fault& fault) const override;
+  [[nodiscard]] std::optional<std::vector<WordedFault>> worded_faults(const Scenario& scenario, const RunRecord& record) const override;
   [[nodiscard]] std::vector<Scenario> forms_of(const Scenario& stretch) const override;
   void report_smallest(const std::filesystem::path& folder, std::uint64_t seed) const override;
 

@@ -198,6 +198,24 @@ TEST_F(GateOfMaelstrom, FailsAChangeThatBreaksWhatItsBaseKept) {
   EXPECT_FALSE(mentions(said(), " differ: ")) << said();
 }
 
+TEST_F(GateOfMaelstrom, ShowsTheNodesOperationsAndFaultsOfAnInvalidRunOnOneClock) {
+  write_node("node broadcast no-retry");
+  set_options("-w broadcast --nodes left,right --rate 5 --nemesis partition");
+  config_["seeds"]["count"] = 10;
+  config_["stop"] = "first";
+  ASSERT_EQ(gate(), 1) << said();
+  const std::vector<std::string> timeline = failure().timeline;
+  const auto row_with = [&](std::string_view part) {
+    const auto found = std::ranges::find_if(timeline, [&](const std::string& line) { return mentions(line, part); });
+    return found == timeline.end() ? "" : *found;
+  };
+  const std::string partition = row_with("partition: left | right"), update = row_with("history.edn");
+  ASSERT_FALSE(partition.empty() || update.empty()) << said();
+  EXPECT_TRUE(mentions(update, " at left ") || mentions(update, " at right ")) << said();
+  EXPECT_LE(std::stod(partition), std::stod(update)) << said();
+  EXPECT_GE(std::stod(partition.substr(partition.find(" to ") + 4)), std::stod(update)) << said();
+}
+
 TEST_F(GateOfMaelstrom, TakesAFolderAsItsBaseAndExplainsThatACommitIsNone) {
   write_node("node echo");
   set_options("-w echo --node-count 1");

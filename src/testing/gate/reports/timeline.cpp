@@ -37,8 +37,10 @@ std::string replaced_outside_quotes(std::string_view text, const Regex& pattern,
 }
 
 /// " at n1". If several nodes have responded, the last one comes last.
-std::string serving_nodes(const Words& words, OpId op, const run::Contacts& contacts, const run::Roles& roles) {
-  const auto name = [&](run::Node node) { return node_name(node, roles); };
+std::string serving_nodes(const Words& words, OpId op, const run::Contacts& contacts, const Course& course) {
+  const auto name = [&](run::Node node) {
+    return index(node) < course.node_names.size() ? course.node_names[index(node)] : node_name(node, course.roles);
+  };
   if (!words.node(op).empty() || contacts.asked.empty()) return words.at_node(op);
   if (contacts.heard.empty()) return " to " + joined(contacts.asked, ", ", name);
   const std::string earlier = joined(contacts.heard.without(contacts.last_heard), ", ", name);
@@ -52,7 +54,7 @@ TimelineRow row_of(const History& history, const Words& words, OpId op, const Co
   const Status status = history.status(op);
   return {.begin = time(history.call(op)),
           .end = time(status == Status::unknown ? history.call(op) : history.response(op)),
-          .who = with_clients(words.process(op)) + serving_nodes(words, op, contacts, course.roles),
+          .who = with_clients(words.process(op)) + serving_nodes(words, op, contacts, course),
           .what = status == Status::ok     ? words.did(op)
                   : status == Status::fail ? "failed: " + words.did(op)
                                            : "may have" + words.had_done(op).substr(std::string_view("had").size()),
@@ -69,19 +71,22 @@ std::string fault_text(const run::Fault& fault, const Course& course) {
 
 /// All faults if there are few, or else those that overlap the operations, if these are few.
 void add_faults(std::vector<TimelineRow>& rows, const Course& course) {
-  std::vector<run::Fault> faults = course.faults;
-  std::erase_if(faults, [&](const run::Fault& fault) { return std::ranges::count(course.shown_by_messages, fault) > 0; });
+  std::vector<run::WordedFault> faults = course.worded_faults;
+  for (const run::Fault& fault : course.faults) {
+    if (std::ranges::count(course.shown_by_messages, fault) > 0) continue;
+    faults.push_back({fault.at, fault.is_instant() ? fault.at : fault.until, fault_text(fault, course)});
+  }
   if (faults.size() > kFaultsShown && !rows.empty()) {
     const run::Time begin = std::ranges::min(rows, {}, &TimelineRow::begin).begin, end = std::ranges::max(rows, {}, &TimelineRow::end).end;
-    std::erase_if(faults, [&](const run::Fault& fault) { return fault.at > end || std::max(fault.at, fault.until) < begin; });
+    std::erase_if(faults, [&](const run::WordedFault& fault) { return fault.at > end || std::max(fault.at, fault.until) < begin; });
   }
   if (faults.size() > kFaultsShown) {
-    const run::Time first = std::ranges::min(faults, {}, &run::Fault::at).at;
+    const run::Time first = std::ranges::min(faults, {}, &run::WordedFault::at).at;
     if (!rows.empty())
       rows.push_back({first, first, counted(faults.size(), "fault") + " occur in this interval, starting here; see the report"});
     return;
   }
-  for (const run::Fault& fault : faults) rows.push_back({fault.at, fault.is_instant() ? fault.at : fault.until, fault_text(fault, course)});
+  for (const run::WordedFault& fault : faults) rows.push_back({fault.at, fault.until, fault.text});
 }
 
 std::optional<MessageWindow> window_of(const run::Fault& fault) {
@@ -105,6 +110,25 @@ std::string gist_of(std::string text) {
 }
 
 }  // namespace
+
+void add_wording(Course& course, const run::Subject& subject, const run::Scenario& scenario, const run::RunRecord& record) {
+  for (std::size_t node = 0; node < scenario.nodes; ++node) course.node_names.push_back(subject.node_name(scenario, node));
+  std::optional<std::vector<run::WordedFault>> worded = subject.worded_faults(scenario, record);
+  if (!worded) return;
+  course.faults.clear();
+  course.worded_faults = *std::move(worded);
+}
+
+std::vector<OpId> operations_to_show(const run::Finding& finding, const run::Subject& subject, const run::RunRecord& record) {
+  const std::size_t count = record.history->size();
+  std::vector<OpId> operations;
+  for (std::size_t i = 0; i < count; ++i) {
+    const std::optional<std::size_t> call = subject.invocation_of(record, id_at<OpId>(i));
+    const bool is_named = call && std::ranges::count(finding.calls, *call) > 0;
+    if (is_named || count <= kOperationsShown) operations.push_back(id_at<OpId>(i));
+  }
+  return operations;
+}
 
 std::vector<MessageWindow> message_windows(const run::Shrunk& shrunk, const run::Subject& subject) {
   std::vector<MessageWindow> windows;

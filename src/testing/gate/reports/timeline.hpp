@@ -24,10 +24,18 @@ struct Course {
   run::Roles roles = {};
   bool has_power_failures = false;  ///< if true, a crash is a power failure, unless Fault::kill marks it as a plain process kill
   std::vector<MessageNote> messages = {};
-  std::vector<run::Fault> shown_by_messages = {};  ///< the message faults whose effect is in `messages`
-  std::size_t other_messages = 0;                  ///< the struck messages that `messages` omits
-  std::vector<MessageNote> losses = {};            ///< what disks lost in the first few power failures
+  std::vector<run::Fault> shown_by_messages = {};    ///< the message faults whose effect is in `messages`
+  std::size_t other_messages = 0;                    ///< the struck messages that `messages` omits
+  std::vector<MessageNote> losses = {};              ///< what disks lost in the first few power failures
+  std::vector<run::WordedFault> worded_faults = {};  ///< faults that the subject has described itself, in addition to `faults`
+  std::vector<std::string> node_names = {};          ///< if empty, the names follow from `roles`
 };
+
+/// Lets the subject name the nodes of a new course, and describe its faults if it has its own words for them.
+void add_wording(Course& course, const run::Subject& subject, const run::Scenario& scenario, const run::RunRecord& record);
+/// Selects the operations for the timeline of a finding that has no counterexample: all of a short run, or else those of the finding.
+/// Precondition: the record has a history.
+[[nodiscard]] std::vector<OpId> operations_to_show(const run::Finding& finding, const run::Subject& subject, const run::RunRecord& record);
 
 /// Returns the message faults of the smallest run that hit messages between nodes.
 [[nodiscard]] std::vector<MessageWindow> message_windows(const run::Shrunk& shrunk, const run::Subject& subject);
