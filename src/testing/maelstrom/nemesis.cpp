@@ -132,6 +132,21 @@ std::string partition_text(const Fault& fault, const Test& test) {
   return text;
 }
 
+std::string hold_text(const Fault& fault, const Test& test) {
+  const auto link_text = [&](const auto& link) {
+    return "from " + test.nodes[index(link.first)] + " to " + test.nodes[index(link.second)];
+  };
+  return (fault.overtaken ? "delay of messages already sent " : "delay of messages ") + joined(fault.blocked, ", ", link_text);
+}
+
+/// Reports pair the start and the end of a fault by the words of this value. Holds overlap, so each link is one word: [:n0-to-n1].
+std::string hold_value(const Fault& fault, const Test& test) {
+  const auto link_word = [&](const auto& link) {
+    return ":" + test.nodes[index(link.first)] + "-to-" + test.nodes[index(link.second)] + (fault.overtaken ? "-in-flight" : "");
+  };
+  return "[" + joined(fault.blocked, " ", link_word) + "]";
+}
+
 NemesisEvent partition_event(const Fault& fault, const Test& test) {
   const std::size_t count = test.nodes.size();
   std::vector<std::vector<std::string>> unheard(count);
@@ -188,6 +203,7 @@ std::string text_of(const Fault& fault, const Test& test) {
   const std::string kind(nemesis_name(fault.kind));
   switch (fault.kind) {
     case Fault::Kind::partition: return partition_text(fault, test);
+    case Fault::Kind::hold: return hold_text(fault, test);
     case Fault::Kind::loss:
     case Fault::Kind::duplication: return kind + " of " + short_decimals(100 * fault.ratio, 2) + " % of the messages";
     case Fault::Kind::clock:
@@ -204,6 +220,7 @@ NemesisEvent event_of(const Fault& fault, bool begins, const Test& test) {
   const auto alike = [](std::string_view f, const std::string& value) { return NemesisEvent{f, value, value}; };
   switch (fault.kind) {
     case Fault::Kind::partition: return begins ? partition_event(fault, test) : NemesisEvent{"stop-partition", "nil", ":network-healed"};
+    case Fault::Kind::hold: return alike(begins ? "start-hold" : "stop-hold", hold_value(fault, test));
     case Fault::Kind::crash: return alike(begins ? "kill" : "start", nodes);
     case Fault::Kind::pause: return alike(begins ? "pause" : "resume", nodes);
     case Fault::Kind::loss: return alike(begins ? "start-loss" : "stop-loss", ratio);

@@ -67,6 +67,20 @@ void Network::send(Message message) {
   carry(std::move(message), false);
 }
 
+void Network::begin(const Fault& fault) {
+  if (fault.kind == Fault::Kind::hold) return holds_.push_back({.fault = &fault, .first_later_id = next_id_});
+  faults_.push_back(&fault);
+}
+
+void Network::end(const Fault& fault) {
+  std::erase(faults_, &fault);
+  const auto hold = std::ranges::find(holds_, &fault, &Hold::fault);
+  if (hold == holds_.end()) return;
+  const auto waiting = std::move(hold->waiting);
+  holds_.erase(hold);
+  for (const auto& [message, traced] : waiting) arrive(message, traced);
+}
+
 std::string Network::commonest_type() const {
   const auto most =
       std::max_element(sent_by_type_.begin(), sent_by_type_.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
@@ -133,7 +147,20 @@ bool Network::blocked(const Message& message) {
   return found != faults_.end();
 }
 
+Network::Hold* Network::hold_of(const Message& message) {
+  for (Hold& hold : holds_) {
+    const bool overtakes = hold.fault->overtaken && message.id >= hold.first_later_id;
+    if (blocks(*hold.fault, message) && !overtakes) return &hold;
+  }
+  return nullptr;
+}
+
 void Network::arrive(const Message& message, const std::optional<Journal::Link>& traced) {
+  if (Hold* const hold = hold_of(message)) {
+    count_hit(*hold->fault);
+    hold->waiting.emplace_back(message, traced);
+    return;
+  }
   const Receiver& receiver = endpoints_[message.to].receiver;
   if (blocked(message) || !receiver) {
     if (traced) journal_.of_link(Journal::What::dropped, *traced, receiver ? "partition" : "the node is down");

@@ -72,9 +72,10 @@ class Network final : public run::FaultRunner::Links {
   /// Returns the line that a node reads for this message, without the newline.
   [[nodiscard]] std::string envelope(const Message& message) const;
 
-  /// begin() starts a network fault (a partition, message loss or duplication), and end() heals it.
-  void begin(const Fault& fault) override { faults_.push_back(&fault); }
-  void end(const Fault& fault) override { std::erase(faults_, &fault); }
+  /// begin() starts a network fault (a partition, a hold, message loss or duplication), and end() heals it. A hold delays the messages
+  /// on the links in Fault::blocked until it ends. With Fault::overtaken, it delays only those that were sent before it began.
+  void begin(const Fault& fault) override;
+  void end(const Fault& fault) override;
 
   /// Uses this seed for all later delays, losses and duplications.
   void reseed(std::uint64_t seed) { chance_ = run::Random(seed); }
@@ -97,10 +98,17 @@ class Network final : public run::FaultRunner::Links {
     Micros last_due = 0;
   };
 
+  struct Hold {
+    const Fault* fault = nullptr;
+    std::uint64_t first_later_id = 0;  ///< the id of the first message that is sent after the hold began
+    std::vector<std::pair<Message, std::optional<Journal::Link>>> waiting = {};
+  };
+
   Address add(std::string name, Receiver receiver);
   [[nodiscard]] Micros latency(run::Random& random) const;
   [[nodiscard]] bool happens(Fault::Kind kind, run::Random random);
   [[nodiscard]] bool blocked(const Message& message);
+  [[nodiscard]] Hold* hold_of(const Message& message);
   void carry(Message message, bool duplicate);
   void arrive(const Message& message, const std::optional<Journal::Link>& traced);
 
@@ -112,7 +120,8 @@ class Network final : public run::FaultRunner::Links {
   std::deque<Endpoint> endpoints_;  // a deque, because a running receiver may open a client
   std::map<std::string, Address, std::less<>> addresses_;
   std::map<std::pair<Address, Address>, Link> links_;
-  std::vector<const Fault*> faults_;
+  std::vector<const Fault*> faults_;  // without the holds
+  std::vector<Hold> holds_;
   std::uint64_t next_id_ = 0;
   Traffic traffic_;
   bool nodes_have_talked_ = false;

@@ -57,12 +57,15 @@ std::string scenario_fault_members(const Fault& fault, const Test& test) {
   const auto names = [&](const std::vector<run::Node>& nodes) {
     return "[" + joined(nodes, ", ", [&](run::Node node) { return Value(test.nodes[index(node)]).to_json(); }) + "]";
   };
+  const auto link_names = [&](const auto& link) { return names({link.first, link.second}); };
+  const std::string blocked = R"("blocked": [)" + joined(fault.blocked, ", ", link_names) + "]";
   switch (fault.kind) {
     case Fault::Kind::partition:
       if (const NodeGroups groups = guessed_groups(fault.blocked, test.nodes.size()); links_between_groups(groups) == fault.blocked) {
         return R"("groups": [)" + joined(groups, ", ", names) + "]";
       }
-      return R"("blocked": [)" + joined(fault.blocked, ", ", [&](const auto& link) { return names({link.first, link.second}); }) + "]";
+      return blocked;
+    case Fault::Kind::hold: return blocked + (fault.overtaken ? R"(, "overtaken": true)" : "");
     case Fault::Kind::loss:
     case Fault::Kind::duplication: return R"("ratio": )" + Value(fault.ratio).to_json();
     case Fault::Kind::clock: return R"("nodes": )" + names(fault.nodes) + R"(, "jump": )" + scenario_seconds(fault.amount);
@@ -157,13 +160,17 @@ class ScenarioFileReader {
   [[nodiscard]] Fault fault(Members members) const {
     Fault fault;
     const ScenarioJson& name = members.required("fault");
-    const std::optional<Fault::Kind> kind = nemesis_named(name.is_string() ? name.get<std::string>() : "");
-    if (!kind) expected(members.path("fault"), name, "one of " + joined(nemesis_names(), ", "));
+    const std::optional<Fault::Kind> kind =
+        name == "hold" ? Fault::Kind::hold : nemesis_named(name.is_string() ? name.get<std::string>() : "");
+    if (!kind) expected(members.path("fault"), name, "one of " + joined(nemesis_names(), ", ") + ", hold");
     fault.kind = *kind;
     fault.at = beginning(members);
     fault.until = seconds(members, "until", fault.at, kScenarioTimeMax);
     if (fault.kind == Fault::Kind::partition) {
       fault.blocked = partition(members);
+    } else if (fault.kind == Fault::Kind::hold) {
+      fault.blocked = links(members.required("blocked"), members.path("blocked"));
+      fault.overtaken = members.truth("overtaken", false);
     } else if (fault.kind == Fault::Kind::loss || fault.kind == Fault::Kind::duplication) {
       (void)members.required("ratio");
       fault.ratio = members.ratio("ratio", 0);
@@ -180,6 +187,7 @@ class ScenarioFileReader {
     const ScenarioJson* const blocked = members.find("blocked");
     if ((groups == nullptr) == (blocked == nullptr))
       throw WrongMember{members.path("fault") + R"( is "partition", which needs exactly one of the fields "groups" and "blocked")"};
+    if (blocked != nullptr) return links(*blocked, members.path("blocked"));
     NodeGroups sides;
     std::vector<bool> placed(test_.nodes.size());
     each(groups, members.path("groups"), [&](const ScenarioJson& group, const std::string& where) {
@@ -188,12 +196,16 @@ class ScenarioFileReader {
         placed[index(node)] = true;
       }
     });
-    if (const auto left = std::find(placed.begin(), placed.end(), false); groups != nullptr && left != placed.end()) {
+    if (const auto left = std::find(placed.begin(), placed.end(), false); left != placed.end()) {
       const std::string& name = test_.nodes[static_cast<std::size_t>(left - placed.begin())];
       throw WrongMember{members.path("groups") + " is missing " + name + "; every node must be in exactly one of the groups"};
     }
-    Fault::Links links = links_between_groups(sides);
-    each(blocked, members.path("blocked"), [&](const ScenarioJson& link, const std::string& where) {
+    return links_between_groups(sides);
+  }
+
+  [[nodiscard]] Fault::Links links(const ScenarioJson& pairs, const std::string& path) const {
+    Fault::Links links;
+    each(&pairs, path, [&](const ScenarioJson& link, const std::string& where) {
       const std::vector<run::Node> ends = nodes(link, where);
       if (ends.size() != 2) expected(where, link, "a sender and a receiver");
       links.emplace_back(ends[0], ends[1]);

@@ -61,6 +61,29 @@ class TwoNodes : public testing::Test {
   Micros sent_at_ = 0;
 };
 
+TEST_F(TwoNodes, AHoldDelaysOneDirectionAndKeepsTheOrder) {
+  const Fault hold{.kind = Fault::Kind::hold, .blocked = {{kN0, kN1}}};
+  network_.begin(hold);
+  EXPECT_TRUE(burst(0, 1, 5).empty());
+  EXPECT_EQ(burst(1, 0, 5).size(), 5U);
+  network_.end(hold);
+  EXPECT_EQ(arrivals_.size(), 5U);
+  EXPECT_TRUE(in_order(arrivals_));
+  EXPECT_EQ(network_.hits(hold), 5U);
+}
+
+TEST_F(TwoNodes, LaterMessagesPassAnOvertakenHold) {
+  const Fault whole{.kind = Fault::Kind::hold, .blocked = {{kN0, kN1}}};
+  const Fault overtaken{.kind = Fault::Kind::hold, .blocked = {{kN0, kN1}}, .overtaken = true};
+  network_.begin(whole);
+  EXPECT_TRUE(burst(0, 1, 2).empty());
+  network_.begin(overtaken);
+  network_.end(whole);
+  EXPECT_EQ(burst(0, 1, 3).size(), 3U);
+  network_.end(overtaken);
+  EXPECT_EQ(arrivals_.size(), 2U);
+}
+
 TEST_F(TwoNodes, WaitForEachOtherAndForServicesButNotForClients) {
   test_.latency = 100 * kMillisecond;
   const std::vector<Arrival> arrivals = burst(0, 1);

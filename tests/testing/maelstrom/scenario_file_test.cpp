@@ -48,6 +48,13 @@ TEST_F(ScenarioFile, OfVersionOneIsReadAndWrittenAgainByteForByte) {
   EXPECT_EQ(scenario_text(expected, test_), every_fault_);
 }
 
+TEST_F(ScenarioFile, KeepsHolds) {
+  const Scenario held = scenario_of(test_, kSecond, {},
+                                    {{.kind = Fault::Kind::hold, .at = 0, .until = 5, .blocked = {{kN0, kN1}, {kN0, kN2}}},
+                                     {.kind = Fault::Kind::hold, .at = 4, .until = 9, .blocked = {{kN0, kN1}}, .overtaken = true}});
+  EXPECT_TRUE(read_scenario(scenario_text(held, test_), test_).value() == held);
+}
+
 TEST_F(ScenarioFile, KeepsEveryFaultThatTheNemesisDraws) {
   test_.nemeses = {Fault::Kind::partition, Fault::Kind::crash,       Fault::Kind::pause,
                    Fault::Kind::loss,      Fault::Kind::duplication, Fault::Kind::clock};
