@@ -41,4 +41,9 @@ Clients clients_of(const Test& test) {
   return std::ranges::any_of(models, is_session_guarantee) ? Clients::moving : Clients::sticky;
 }
 
+bool claims_dependencies(const Test& test) {
+  const auto has_dependencies = [](const Model* model) { return needs_sticky_clients(model) || is_session_guarantee(model); };
+  return test.workload == Workload::lin_kv && std::ranges::any_of(claimed_models(test.consistency_models), has_dependencies);
+}
+
 }  // namespace clio::maelstrom

@@ -28,6 +28,8 @@ enum class Clients : std::uint8_t {
 };
 /// Clients move only if the nodes claim a session guarantee, and no model that a store may provide just to clients that stay at one node.
 [[nodiscard]] Clients clients_of(const Test& test);
+/// True if the nodes claim a model under which an operation depends on those that its client made before.
+[[nodiscard]] bool claims_dependencies(const Test& test);
 /// True for Maelstrom's own lin-kv clients, which come in groups with one reader and one writer at every node.
 [[nodiscard]] inline bool has_groups_of_clients(const Test& test) {
   return test.workload == Workload::lin_kv && clients_of(test) == Clients::as_in_maelstrom;

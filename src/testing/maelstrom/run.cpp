@@ -336,7 +336,8 @@ Result<Run, std::string> run_test(const Test& test, const Outputs& outputs) {
       return command;
     };
     plan_debugger_stop({*runtime.value(), 0, test.nodes, data.path(), fill});
-    Run run = Conductor(*runtime.value(), test, outputs).run();
+    const Test planned = with_episodes(test);
+    Run run = Conductor(*runtime.value(), planned, outputs).run();
     if (!outputs.folder.empty()) keep_node_data(test, data.path(), outputs.folder / "node-data");
     return run;
   } catch (const std::runtime_error& error) {

@@ -8,6 +8,7 @@
 #include "src/simulator/scenario/fault_table.hpp"
 #include "src/simulator/scenario/time_scale.hpp"
 #include "src/simulator/scenario/time_units.hpp"
+#include "src/simulator/swarm/episodes.hpp"
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/testing/maelstrom/claims.hpp"
@@ -30,7 +31,63 @@ void list_blocked_links(Fault& fault, std::size_t nodes) {
   fault = {.kind = fault.kind, .at = fault.at, .until = fault.until, .blocked = std::move(fault.blocked)};
 }
 
+bool alternates_with_episodes(const Test& test) {
+  if (!test.swarm || !test.swarm->permits_episodes() || test.swarm->episodes == run::Swarm::Episodes::none) return false;
+  const auto allows_two = [&](std::string_view option, std::size_t value) { return value > 1 || !test.given.contains(option); };
+  if (!allows_two("--concurrency", test.concurrency) || !allows_two("--key-count", test.key_count)) return false;
+  return test.nodes.size() > 1 && claims_dependencies(test);
+}
+
+run::Episodes episodes_of(const Test& test) {
+  constexpr std::size_t kOperations = 400;
+  Scenario settings{.seed = test.seed, .nodes = test.nodes.size(), .duration = test.time_limit};
+  settings.workload = {.sessions = test.concurrency, .operations = kOperations, .keys = test.key_count};
+  run::EpisodeOdds& odds = settings.faults.episodes.emplace();
+  run::Random random = run::Random(test.seed).fork(run::kProfile).fork(run::hash_of("episodes"));
+  // Some nodes forward a write at once, and others gossip once a second. So the step differs from seed to seed.
+  const Micros longest_step = test.given.contains("--time-limit") ? std::min(kSecond, test.time_limit / 100) : kSecond;
+  odds.step = random.across(10 * kMillisecond, longest_step) + 4 * test.latency;
+  if (random.chance(0.8) && test.swarm->allows("crash")) odds.restart = std::max(scale_of(test), 2 * odds.step);
+  if (random.chance(0.8) && test.swarm->allows("clock") && test.runtime == RuntimeKind::sim) odds.clock_jump = 2 * kSecond;
+  odds.holds = run::EpisodeOdds::Holds::queue;
+  odds.moves = clients_of(test) == Clients::moving;
+  return run::draw_episodes(settings);
+}
+
+Call call_for_nodes(const Call& call) {
+  const auto key = static_cast<std::int64_t>(call.key);
+  Invocation invocation{.worker = call.session, .f = "read", .value = Value::Array{key, nullptr}, .node = call.node};
+  if (call.operation == run::Operation::write) {
+    invocation.f = "write";
+    invocation.value = Value::Array{key, call.value};
+  }
+  return call_of(call.at, std::move(invocation));
+}
+
+Fault fault_for_nodes(const Fault& fault) {
+  if (fault.kind != Fault::Kind::hold) return fault;
+  Fault hold{.kind = fault.kind, .at = fault.at, .until = fault.until, .overtaken = fault.overtaken};
+  for (const run::Node receiver : fault.side) hold.blocked.emplace_back(fault.node(), receiver);
+  return hold;
+}
+
 }  // namespace
+
+bool has_episodes(const Test& test) { return test.seed % 2 == 1 && alternates_with_episodes(test); }
+
+Test with_episodes(Test test) {
+  if (test.scenario || !has_episodes(test)) return test;
+  const run::Episodes episodes = episodes_of(test);
+  Scenario scenario = test.as_scenario();
+  scenario.plan.emplace();
+  scenario.schedule.emplace();
+  for (const Call& call : episodes.plan) {
+    if (call.at < scenario.duration) scenario.plan->push_back(call_for_nodes(call));
+  }
+  for (const Fault& fault : episodes.schedule) scenario.schedule->push_back(fault_for_nodes(fault));
+  test.scenario = std::move(scenario);
+  return test;
+}
 
 Result<run::Swarm, std::string> swarm_of_nodes(std::string_view list) {
   const std::vector<std::string> items = split_at_commas(faults_in_microseconds(list));
@@ -55,6 +112,7 @@ Result<run::Swarm, std::string> swarm_of_nodes(std::string_view list) {
 Scenario profile_of(const Test& test) {
   Scenario profile{.seed = test.seed, .nodes = test.nodes.size()};
   if (!test.swarm) return profile;
+  if (alternates_with_episodes(test)) profile.seed = test.seed / 2;  // the even seeds must still cover every kind of profile
   profile.faults.swarm = test.swarm;
   profile.faults.swarm->scale = scale_of(test);
   run::draw_profile(profile, {});
@@ -72,6 +130,16 @@ Test with_seed(Test test, std::uint64_t seed) {
   const auto draw = [&]<class Value>(std::string_view option, Value& setting, auto value) {
     if (!test.given.contains(option)) setting = static_cast<Value>(value);
   };
+  if (has_episodes(test)) {
+    constexpr Micros kEpisodesMax = 300 * kSecond;
+    draw("--concurrency", test.concurrency, test.nodes.size());
+    draw("--key-count", test.key_count, 5);
+    draw("--latency", test.latency, 0);
+    draw("--latency-dist", test.latency_distribution, LatencyDistribution::constant);
+    draw("--time-limit", test.time_limit, kEpisodesMax);
+    draw("--time-limit", test.time_limit, std::min(kEpisodesMax, (episodes_of(test).duration / kSecond + 1) * kSecond));
+    return test;
+  }
   const Micros scale = scale_of(test);
   draw("--concurrency", test.concurrency, test.nodes.size() * (has_groups_of_clients(test) ? 2 : 1) * (1 + random.below(2)));
   // A worker waits up to 5 s for a node that is away.

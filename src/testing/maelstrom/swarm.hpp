@@ -21,6 +21,13 @@ inline constexpr std::string_view kDrawnOptions[] = {"--concurrency", "--time-li
 /// generated from that seed.
 [[nodiscard]] Test with_seed(Test test, std::uint64_t seed);
 
+/// True if the test's seed runs episodes (src/simulator/swarm/episodes.hpp) instead of a fault profile. The odd seeds do so if the nodes
+/// claim a model that episodes test.
+[[nodiscard]] bool has_episodes(const Test& test);
+/// If the test's seed has episodes and the test has no scenario, returns a copy whose scenario consists of them. Otherwise returns the
+/// test.
+[[nodiscard]] Test with_episodes(Test test);
+
 /// Returns the fault profile that the test's swarm generates from the seed. The profile's faults end before the test's time limit. Without
 /// a swarm, the profile has no faults.
 [[nodiscard]] Scenario profile_of(const Test& test);

@@ -184,6 +184,17 @@ TEST_F(SimulatedMaelstromCommand, ShrinksAFailureOfASwarmAndReplaysIt) {
   EXPECT_EQ(shell(out_.substr(command, out_.find('\n', command) - command)), 1) << out_ << err_;
 }
 
+TEST_F(SimulatedMaelstromCommand, EpisodesFindAMissedDependencyAndAreShrunkAndReplayed) {
+  if (!fs::exists("/usr/bin/python3")) GTEST_SKIP() << "/usr/bin/python3 is missing";
+  const std::string command =
+      "clio maelstrom test --consistency-models causal-convergent --node-count 3 --nemesis swarm,-kill --seed 1 --jobs 1 --bin " +
+      shell_quoted(test::source_dir() + "/tests/testing/maelstrom/nodes/causal.py");
+  ASSERT_EQ(shell(command + " --test-count 2"), 0) << out_ << err_;
+  ASSERT_EQ(shell(command + " --test-count 8 --shrink-limit 1h off-by-one"), 1) << out_ << err_;
+  EXPECT_TRUE(printed("causal-convergent is violated") && printed("  delay of messages ")) << out_;
+  EXPECT_EQ(shell("store/latest/repro.sh smallest"), 1) << out_ << err_;
+}
+
 TEST_F(SimulatedMaelstromCommand, FailsAlsoIfItOnlyHandsOverItsRecord) {
   EXPECT_EQ(shell("$echo --seed 1 --record record.json"), 0) << out_ << err_;
   EXPECT_EQ(shell("$echo --seed 1 --record record.json wrong 1000"), 1) << out_ << err_;

@@ -47,6 +47,33 @@ TEST(MaelstromSwarm, IsRepeatedByItsOptionsAndItsScenario) {
   }
 }
 
+TEST(MaelstromSwarm, RunsEpisodesUnderOddSeedsIfAModelHasDependencies) {
+  const auto has_them = [](std::uint64_t seed, const std::string& faults, const std::string& model) {
+    return has_episodes(with_seed(swarm_typed_as({"--nemesis", faults, "--consistency-models", model}), seed));
+  };
+  for (const char* model : {"sequential", "cache", "pram", "causal", "monotonic-writes"}) EXPECT_TRUE(has_them(1, "swarm", model)) << model;
+  for (const char* model : {"linearizable", "eventual"}) EXPECT_FALSE(has_them(1, "swarm", model)) << model;
+  for (const char* faults : {"swarm,-episodes", "swarm,-partition", "partition"}) EXPECT_FALSE(has_them(1, faults, "causal")) << faults;
+  EXPECT_FALSE(has_them(2, "swarm", "causal"));
+}
+
+TEST(MaelstromSwarm, EpisodesAreRepeatedByTheOptionsAndFitAScenarioFile) {
+  const maelstrom::Test sticky = swarm_typed_as({"--nemesis", "swarm,-kill", "--consistency-models", "causal", "--time-limit", "3"});
+  const maelstrom::Test moving = swarm_typed_as({"--nemesis", "swarm", "--consistency-models", "read-your-writes"});
+  for (std::uint64_t seed = 1; seed <= 20; seed += 2) {
+    for (const maelstrom::Test& typed : {sticky, moving}) {
+      const maelstrom::Test test = with_episodes(with_seed(typed, seed));
+      const Scenario& scenario = test.scenario.value();
+      EXPECT_EQ(Workers::refusal(test), std::nullopt);
+      EXPECT_TRUE(with_episodes(swarm_typed_as(cli::options_of(test))).scenario == scenario) << seed;
+      EXPECT_TRUE(read_scenario(scenario_text(scenario, test), test).value() == scenario) << seed;
+      const bool is_sticky = typed.consistency_models == sticky.consistency_models;
+      EXPECT_EQ(std::ranges::none_of(*scenario.plan, [](const Call& call) { return call.node.has_value(); }), is_sticky);
+      EXPECT_TRUE(!is_sticky || std::ranges::count(*scenario.schedule, Fault::Kind::crash, &Fault::kind) == 0);
+    }
+  }
+}
+
 TEST(MaelstromSwarm, RefusesWhatItWouldIgnore) {
   EXPECT_THROW((void)swarm_typed_as({"--nemesis", "swarm", "--nemesis-interval", "2"}), UsageError);
   EXPECT_THROW((void)swarm_typed_as({"--nemesis", "swarm,loss=0.5"}), UsageError);

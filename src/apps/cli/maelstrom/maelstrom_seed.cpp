@@ -84,7 +84,9 @@ std::string first_lines(const Request& request, std::uint64_t seed, std::size_t 
     text += "Models: " + joined(test.consistency_models, ", ") + ". ";
     text += clients == Clients::moving ? "Clients move between nodes.\n" : "Each client stays at one node.\n";
   }
-  if (test.swarm && count == 1) {
+  if (count == 1 && !test.scenario && has_episodes(with_seed(test, seed))) {
+    text += "This seed runs episodes, which hide single writes from single nodes (docs/swarm.md).\n";
+  } else if (test.swarm && count == 1) {
     Test drawn = with_seed(test, seed);
     drawn.given.insert(std::begin(kDrawnOptions), std::end(kDrawnOptions));
     text += "Options generated from the seed: " + Secrets(joined(options_of(drawn), " ")).command() + "\n";

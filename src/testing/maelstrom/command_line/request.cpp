@@ -206,6 +206,13 @@ void choose_runtime(const Words& words, Request& request) {
   }
 }
 
+/// Picks a random seed. If some seeds have episodes, the first run gets one of them.
+Test with_first_seed(const Test& test) {
+  const std::uint64_t seed = std::random_device()() % kDrawnSeedMax + 1;
+  const Test next = with_seed(test, seed + 1);
+  return has_episodes(next) ? next : with_seed(test, seed);
+}
+
 std::vector<std::string> warnings_about(const Words& words, const Test& test) {
   namespace fs = std::filesystem;
   std::vector<std::string> warnings = words.warnings();
@@ -294,7 +301,7 @@ Request request_of(const Words& words) {
   choose_runtime(words, request);
   request.warnings = warnings_about(words, test);
 
-  if (!words.has("--seed")) test = with_seed(test, std::random_device()() % kDrawnSeedMax + 1);
+  if (!words.has("--seed")) test = with_first_seed(test);
   const std::uint64_t usual_jobs = test.runtime == RuntimeKind::sim ? std::thread::hardware_concurrency() : 1;
   const bool logs = request.log_stderr || request.log_net_send || request.log_net_recv;  // the lines of several runs would mix
   request.jobs = logs ? 1 : jobs.value_or(std::clamp<std::uint64_t>(usual_jobs, 1, kJobsMax));
