@@ -114,11 +114,10 @@ class Programs(ReplayTest):
             below = (run / "repro.sh").read_text().split("\nbelow=")[1].split("\n")[0]
             self.expect(1, REPRODUCED, CLIO, "replay", shutil.copytree(run, self.project / below))
 
-    def test_compared_files_keep_their_spelling(self):
+    def test_options_keep_their_order(self):
         subject = {**saved_runs.tiny_store("ignores"), "fail_on": ["never logged"]}
         run = saved_runs.save_gate_runs(CLIO, self.project, {"spelling": subject})["spelling"]
         self.assertIn("--runtime sim --fail-on 'never logged'", (run / "history.jsonl").read_text())
-        self.assertIn("\\u000a", (run / "trace.jsonl").read_text())
 
     def test_a_run_that_was_copied_alone_can_be_debugged(self):
         new = saved_runs.save_gate_runs(CLIO, self.project, {"exits": saved_runs.PROGRAMS["exits"]})["exits"]

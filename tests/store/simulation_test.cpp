@@ -252,6 +252,8 @@ TEST(Faults, DoNotMoveWhenOthersAreTurnedOn) {
   EXPECT_EQ(crashes("crash"), crashes("crash,partition,pause,slow,clog,loss"));
 }
 
+TEST(Traces, KeepTheirSpellingOfALineBreak) { EXPECT_EQ(run::json_string("a\n\""), R"("a\u000a\"")"); }
+
 TEST(Random, WaitsAboutAsLongAsAskedOnAverage) {
   Random random(7);
   Time sum = 0;

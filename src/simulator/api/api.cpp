@@ -16,7 +16,8 @@ std::string_view name_of(Protocol protocol) {
 std::string_view name_of(Readers readers) { return std::array{"any", "primary", "sticky"}.at(static_cast<std::size_t>(readers)); }
 
 std::string name_of(Meaning meaning) {
-  return std::array{"acknowledged", "value", "missing", "swapped", "mismatch", "rejected", "unknown"}.at(static_cast<std::size_t>(meaning));
+  return std::array{"acknowledged", "value", "missing", "swapped", "mismatch", "rejected", "wrong_node", "unknown"}.at(
+      static_cast<std::size_t>(meaning));
 }
 
 std::vector<std::string> Api::rules_for(Meaning meaning) const {
@@ -38,7 +39,7 @@ void expect_valid(const Api& api, Rules rules, const std::function<std::string(c
                       "\", so each command must name one node, with {address} or {port}"};
   }
   if (!api.token.empty() && !sends_token(api)) {
-    throw WrongMember{spelt("token") + " needs {token} in a request or a header, as in 'GET /kv/{key} {\"" + api.token +
+    throw WrongMember{spelt("token_field") + " needs {token} in a request or a header, as in 'GET /kv/{key} {\"" + api.token +
                       "\": {token}}' or 'Cookie: " + api.token + "={token}'"};
   }
   for (const Meaning meaning : {Meaning::acknowledged, Meaning::value, Meaning::swapped}) {
@@ -62,7 +63,7 @@ Api api_in(Members members, Rules rules) {
   api.timeout = std::chrono::milliseconds(members.number("timeout_ms", 1, kTimeoutMax.count(), api.timeout.count()));
   for (const Meaning meaning : kMeanings) api.rules[meaning] = members.texts(name_of(meaning));
   api.reads = members.choice("reads", kReaders, std::optional(Readers::any));
-  api.token = members.text("token");
+  api.token = members.text("token_field");  // "token" would count as a secret
   api.varies = members.texts("varies");
   members.nothing_else();
   expect_valid(api, rules, [&](const std::string& field) { return members.path(field); });
@@ -75,7 +76,7 @@ nlohmann::ordered_json json_of(const Api& api) {
   if (!api.headers.empty()) json["headers"] = api.headers;
   if (!api.addresses.empty()) json["addresses"] = api.addresses;
   if (api.reads != Readers::any) json["reads"] = name_of(api.reads);
-  if (!api.token.empty()) json["token"] = api.token;
+  if (!api.token.empty()) json["token_field"] = api.token;
   if (!api.varies.empty()) json["varies"] = api.varies;
   if (api.timeout != Api().timeout) json["timeout_ms"] = api.timeout.count();
   for (const auto& [meaning, patterns] : api.rules) {

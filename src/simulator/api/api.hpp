@@ -36,11 +36,12 @@ enum class Meaning : std::uint8_t {
   missing,       ///< the key has no value
   swapped,       ///< the compare-and-set has succeeded
   mismatch,      ///< the compare-and-set found a different value
-  rejected,      ///< an expected error: the outcome is unknown, but Clio does not warn about it; a sticky client tries another node
+  rejected,      ///< an expected error: the outcome is unknown, as if no rule matched, but Clio does not warn about it
+  wrong_node,    ///< like `rejected`, but the node does not serve such requests at all, so a sticky client tries another
   unknown        ///< the outcome is unknown, even if another rule also matches
 };
-inline constexpr std::array kMeanings{Meaning::acknowledged, Meaning::value,    Meaning::missing, Meaning::swapped,
-                                      Meaning::mismatch,     Meaning::rejected, Meaning::unknown};
+inline constexpr std::array kMeanings{Meaning::acknowledged, Meaning::value,    Meaning::missing,    Meaning::swapped,
+                                      Meaning::mismatch,     Meaning::rejected, Meaning::wrong_node, Meaning::unknown};
 [[nodiscard]] std::string name_of(Meaning meaning);
 
 inline constexpr std::chrono::milliseconds kTimeoutMax{60'000};

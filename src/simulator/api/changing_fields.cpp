@@ -1,5 +1,5 @@
 // Ignoring a field that states the outcome would turn an error into a success. So an object is ignored only if all its entries change, as
-// those of a vector clock do, and a string only if it is not a sentence.
+// those of a vector clock do, and no field is ignored if its values have a recurring word, as "committed:17" has.
 //
 // Tested by tests/simulator/api/causal_test.py.
 #include "src/simulator/api/changing_fields.hpp"
@@ -51,18 +51,25 @@ bool do_all_entries_change(const std::vector<nlohmann::ordered_json>& objects) {
   return paths.size() > 1 && std::ranges::none_of(counts, [&](const auto& count) { return count.second == objects.size(); });
 }
 
+bool has_recurring_word(const std::vector<nlohmann::ordered_json>& values) {
+  static const Regex kWord("(^|[^A-Za-z0-9])([A-Za-z]{2,})(?![A-Za-z0-9])");
+  std::map<std::string, std::size_t> counts;
+  for (const nlohmann::ordered_json& value : values) {
+    for (const nlohmann::ordered_json& leaf : value.flatten()) {
+      for (const Regex::Match& word : kWord.matches_in(leaf.is_null() ? "" : leaf.dump())) ++counts[word[2]];
+    }
+  }
+  return std::ranges::any_of(counts, [&](const auto& count) { return 5 * count.second >= values.size(); });
+}
+
 bool is_compound(const Series& series, bool is_named) {
-  const auto is_sentence = [](const nlohmann::ordered_json& value) {
-    static const Regex kWords("[A-Za-z]{2} +[A-Za-z]{2}");
-    return value.is_string() && !kWords.matches_in(value.get<std::string>()).empty();
-  };
   const auto is_more_than_a_word = [](const nlohmann::ordered_json& value) {
     return value.is_structured() || (value.is_string() && tokens_of(value.get<std::string>()).size() > 1);
   };
   if (std::ranges::none_of(series.values, is_more_than_a_word)) return false;
   if (is_named) return true;
-  if (std::ranges::any_of(series.values, &nlohmann::ordered_json::is_object)) return do_all_entries_change(series.values);
-  return std::ranges::none_of(series.values, is_sentence);
+  if (has_recurring_word(series.values)) return false;
+  return std::ranges::none_of(series.values, &nlohmann::ordered_json::is_object) || do_all_entries_change(series.values);
 }
 
 }  // namespace

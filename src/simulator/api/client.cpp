@@ -1,8 +1,8 @@
 // An update is sent at most once, because a rejected one may still take effect. A rejection or a redirect only selects the node of the
 // next update. A read has no effect, so it tries each node.
 //
-// A sticky client must never be the reason for an anomaly. It leaves its node only after a response that matches a rule for rejections,
-// and if its reads have to move, it becomes a new session.
+// A sticky client must never be the reason for an anomaly. It leaves its node only after a response that means Meaning::wrong_node.
+// Its updates alone move only if its node has never accepted one. Otherwise the whole client moves, and becomes a new session.
 //
 // Tested by tests/simulator/api/try_test.py and causal_test.py.
 #include "src/simulator/api/client.hpp"
@@ -54,13 +54,16 @@ class BuiltInClient {
       case Readers::any: return node ? answer_for(request, send_when_up(request, *node), *node) : carry_out(request);
       case Readers::sticky: break;
     }
-    if (node && node != home_) home_ = writer_ = *node;
     Json answer = request.kind == Kind::read ? read_at_home(request) : update_from_home(request);
-    has_past_ = has_past_ || answer["status"] == "ok";
+    if (answer["status"] == "ok")
+      past_ = std::max(past_, request.kind != Kind::read && writer_ == home_ ? Past::updated_at_home : Past::served);
     return answer;
   }
 
  private:
+  /// What has succeeded in a sticky client's present session.
+  enum class Past : std::uint8_t { nothing, served, updated_at_home };
+
   Response send(Request request, std::size_t node) {
     const auto left = std::chrono::floor<std::chrono::milliseconds>(end_ - std::chrono::steady_clock::now());
     if (left <= api_.timeout / 10) return {Response::State::unsent, "no time is left"};
@@ -88,27 +91,37 @@ class BuiltInClient {
     }
   }
 
-  [[nodiscard]] bool is_rejected(const Request& request, const Response& response) const {
-    return rules_.interpret(request, response).meaning == Meaning::rejected;
+  [[nodiscard]] bool is_wrong_node(const Request& request, const Response& response) const {
+    return rules_.interpret(request, response).meaning == Meaning::wrong_node;
+  }
+
+  void leave_home(const Response& rejection, Json& answer) {
+    home_ = writer_ = successor_of(home_, rejection);
+    if (std::exchange(past_, Past::nothing) != Past::nothing) answer["ends_session"] = true;
   }
 
   Json read_at_home(const Request& request) {
     for (std::size_t tries = 1;; ++tries) {
       const Response response = send_when_up(request, home_);
       Json answer = answer_for(request, response, home_);
-      if (!is_rejected(request, response)) return answer;
-      home_ = writer_ = successor_of(home_, response);
-      if (std::exchange(has_past_, false)) answer["ends_session"] = true;
+      if (!is_wrong_node(request, response)) return answer;
       answer["status"] = "fail";
+      leave_home(response, answer);
       if (answer.contains("ends_session") || tries == addresses_.size()) return answer;
     }
   }
 
   Json update_from_home(const Request& request) {
-    const std::size_t node = writer_;
-    const Response response = node == home_ ? send_when_up(request, node) : send(request, node);
-    if (is_rejected(request, response) || (node != home_ && !response.has_arrived())) writer_ = successor_of(node, response);
-    return answer_for(request, response, node);
+    const bool is_at_home = writer_ == home_;
+    const Response response = is_at_home ? send_when_up(request, home_) : send(request, writer_);
+    Json answer = answer_for(request, response, writer_);
+    if (!is_wrong_node(request, response) && (is_at_home || response.has_arrived())) return answer;
+    if (past_ == Past::updated_at_home) {
+      leave_home(response, answer);
+    } else {
+      writer_ = successor_of(writer_, response);
+    }
+    return answer;
   }
 
   [[nodiscard]] bool has_time() const { return end_ - std::chrono::steady_clock::now() > api_.timeout / 10; }
@@ -191,9 +204,9 @@ class BuiltInClient {
   std::size_t reads_ = 0;
   std::uint64_t next_id_ = 0;
   std::chrono::steady_clock::time_point end_;  ///< of the current operation
-  Json token_;
+  std::string token_ = kNoToken;
   bool writer_has_served_ = false, has_other_object_ = false;
-  bool has_past_ = false;  ///< true if an operation of a sticky client's present session has succeeded
+  Past past_ = Past::nothing;
 };
 
 }  // namespace

@@ -64,7 +64,7 @@ Response run_command(const std::string& command, std::chrono::milliseconds timeo
   return response_of_command(ending.number, output, output_of(process->errors(), Deadline(timeout)));
 }
 
-Response exchange(const Api& api, const std::string& sent, const std::string& address, std::chrono::milliseconds timeout,
+Response exchange(const Api& api, Kind kind, const std::string& sent, const std::string& address, std::chrono::milliseconds timeout,
                   const Silence& silence) try {
   const Deadline deadline(timeout);
   systems::TimedSocket socket(address, static_cast<int>(timeout.count() / 2));  // that leaves time for another node
@@ -78,7 +78,7 @@ Response exchange(const Api& api, const std::string& sent, const std::string& ad
   for (;;) {
     const std::optional<std::size_t> size = deadline.left().count() > 0 ? socket.try_receive(buffer) : std::nullopt;
     bytes.append(buffer.data(), size.value_or(0));
-    Response response = with_fields_set_aside(parse_response(api.protocol, bytes, size == 0U), api);
+    Response response = with_fields_set_aside(parse_response(api.protocol, bytes, size == 0U), api, kind);
     if (response.state == State::incomplete) {
       if (!size) return {State::incomplete, bytes.empty() ? "no response in time" : "no complete response in time"};
       if (size == 0U)
@@ -101,8 +101,8 @@ Response send_request(const Api& api, const Request& request, const Target& targ
                       const Silence& silence) {
   const std::optional<std::string> sent = bytes_of(api, request, target);
   if (!sent) return {State::unsent, "the lines protocol does not support a key with a space or a control character"};
-  Response response = api.protocol == Protocol::command ? with_fields_set_aside(run_command(*sent, timeout), api)
-                                                        : exchange(api, *sent, target.address(), timeout, silence);
+  Response response = api.protocol == Protocol::command ? with_fields_set_aside(run_command(*sent, timeout), api, request.kind)
+                                                        : exchange(api, request.kind, *sent, target.address(), timeout, silence);
   // A response may repeat the value of a variable, and may become a rule in a saved gate.
   Secrets variables;
   for (const auto& [name, value] : variables_in(template_for(api, request.kind) + joined(api.headers, "")))

@@ -38,6 +38,15 @@ std::string without_node_names(const Shape& shape) {
   return kMember.replaced_in(shape.text(), "");
 }
 
+/// If no write has succeeded, the learner asks about that instead.
+void expect_token(const std::string& name, const std::vector<Observation>& all, const std::string& likely) {
+  if (std::ranges::any_of(all, [](const Observation& one) { return one.response.token.has_value(); })) return;
+  if (std::ranges::count(all, Phase::main, &Observation::phase) == 0) return;
+  throw Question{"no response has a JSON field, header or cookie named " + shell_quoted(name) +
+                 (likely.empty() ? "." : "; did you mean --token " + shell_quoted(likely) + "?") + " The last responses to a write were" +
+                 last_responses(all, Kind::write)};
+}
+
 /// Its members throw Question.
 class Learner {
  public:
@@ -56,10 +65,6 @@ class Learner {
 
   Api learnt() {
     if (std::ranges::none_of(all_, [](const Observation& one) { return one.phase == Phase::main; })) ask_about_warm_up();
-    if (!api_.token.empty() && std::ranges::none_of(all_, [](const Observation& one) { return one.response.token.has_value(); })) {
-      throw Question{"--token is " + shell_quoted(api_.token) + ", but no response has a JSON field, header or cookie of that name. " +
-                     "The last responses to a write were" + last_responses(all_, Kind::write)};
-    }
     std::optional<std::string> last_question;
     try {
       learn_all();
@@ -98,6 +103,7 @@ class Learner {
     expect_working_updates();
     expect_no_success_without_server();
     list_rejections();
+    if (api_.reads == Readers::sticky) list_wrong_nodes(Kind::write), list_wrong_nodes(Kind::read);
   }
 
   /// The observations after the warm-up that the rules so far give this meaning.
@@ -348,28 +354,34 @@ class Learner {
     return joined(rules, " ", [&](const std::string& rule) { return option(meaning, rule); });
   }
 
-  /// True if the node has never served this kind of request, as is usual for a follower.
-  [[nodiscard]] bool is_rejected_by_role(const Observation* rejected, const RuleSet& rules) const {
-    const auto is_served = [&](const Observation& one) {
-      return one.node == rejected->node && one.request.kind == rejected->request.kind &&
-             rules.interpret(one.request, one.response).meaning.value_or(Meaning::unknown) < Meaning::rejected;
+  /// Lists the errors that came only from nodes which never served this kind of request, as is usual for followers.
+  void list_wrong_nodes(Kind kind) {
+    const RuleSet rules(api_);
+    const auto serves = [&](const Observation* rejected) {
+      return std::ranges::any_of(all_, [&](const Observation& one) {
+        return one.node == rejected->node && one.request.kind == kind &&
+               rules.interpret(one.request, one.response).meaning.value_or(Meaning::unknown) < Meaning::rejected;
+      });
     };
-    return rejected->phase == Phase::main && rejected->request.kind != Kind::cas && std::ranges::none_of(all_, is_served);
+    Observations errors = with_meaning(kind, std::nullopt);
+    std::ranges::copy(with_meaning(kind, Meaning::rejected), std::back_inserter(errors));
+    std::vector<std::string>& patterns = api_.rules[Meaning::wrong_node];
+    for (const Shape& shape : shapes_of(api_.protocol, errors, hints_.varying_fields)) {
+      if (std::ranges::any_of(shape.seen, serves)) continue;
+      std::erase(api_.rules[Meaning::rejected], shape.text());
+      if (std::ranges::count(patterns, shape.text()) == 0) patterns.push_back(shape.text());
+    }
   }
 
-  /// The gate does not warn about these responses. A sticky client leaves its node after a rejection, so for such a client, any other
-  /// response only means that the outcome is unknown.
+  /// The gate does not warn about these responses.
   void list_rejections() {
     constexpr std::size_t kRejectionsMax = 12;
     const RuleSet rules(api_);
-    const bool is_sticky = api_.reads == Readers::sticky;
-    const auto is_by_role = [&](const Observation* one) { return is_rejected_by_role(one, rules); };
     Observations doubtful;
     for (const Observation& one : all_) {
       const Interpretation found = rules.interpret(one.request, one.response);
       const bool needs_rule = !found.unmatched.empty() || (api_.protocol == Protocol::lines && !found.meaning && one.response.lines != 1);
-      const bool sends_away = is_sticky && !found.meaning && is_by_role(&one);
-      if (sends_away || (needs_rule && (one.phase == Phase::main || found.changed_field.empty()))) doubtful.push_back(&one);
+      if (needs_rule && (one.phase == Phase::main || found.changed_field.empty())) doubtful.push_back(&one);
     }
     const Observations values = with_meaning(Kind::read, Meaning::value);
     std::set<std::string> patterns;
@@ -386,8 +398,6 @@ class Learner {
       const Observation& sample = *shape.seen.front();
       if (rules.may_be_success(shape.kind, masked(sample.response.text, sample.request.key), sample.response)) {
         if (sample.phase == Phase::main) api_.rules[Meaning::unknown].push_back(shape.text());  // the user's own rules have left it out
-      } else if (is_sticky && std::ranges::none_of(shape.seen, is_by_role)) {
-        api_.rules[Meaning::unknown].push_back(shape.text());
       } else if (patterns.size() < kRejectionsMax) {
         patterns.insert(shape.text());
       }
@@ -414,8 +424,10 @@ Result<Learnt, Question> learn_rules(Api api, std::vector<Observation> observati
   };
   if (api.reads == Readers::primary) std::erase_if(observations, is_follower_read);
   const ChangingFields changing = changing_fields(observations, hints.varying_fields);
+  if (!api.token.empty()) expect_token(api.token, observations, changing.likely_token);
   api.varies = changing.compound;
-  for (Observation& one : observations) one.response = with_fields_set_aside(std::move(one.response), {.varies = api.varies});
+  for (Observation& one : observations)
+    one.response = with_fields_set_aside(std::move(one.response), {.varies = api.varies}, one.request.kind);
   return Learnt{Learner(api, observations, hints).learnt(), api.token.empty() ? changing.likely_token : ""};
 } catch (const Question& question) {
   return Unexpected(question);

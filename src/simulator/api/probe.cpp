@@ -148,7 +148,7 @@ class Probe {
   void begin_key() {
     key_ = "k" + std::to_string(keys_++);
     context_ = {.phase = context_.phase};
-    token_ = nullptr;
+    token_ = kNoToken;
   }
 
   /// True if it has taken effect.
@@ -223,7 +223,7 @@ class Probe {
   std::vector<Observation> seen_;
   Observation context_;  ///< what is known about `key_`
   std::string key_;
-  nlohmann::ordered_json token_;  ///< each key has a client of its own
+  std::string token_ = kNoToken;  ///< each key has a client of its own
   std::int64_t keys_ = 0, values_ = 0;
   std::size_t writer_ = 0;  ///< the node that accepted the last write of the warm-up
   std::chrono::milliseconds timeout_ = kTimeout;

@@ -42,7 +42,7 @@ Placeholders placeholders_of(const Api& api, const Request& request) {
                       {"{length}", std::to_string(value.size())},
                       {"{request_id}", std::to_string(request.id)},
                       {"{client_id}", std::to_string(request.client)}};
-  if (!api.token.empty()) values[kToken] = request.token.is_string() ? request.token.get<std::string>() : request.token.dump();
+  if (!api.token.empty()) values[kToken] = request.token.starts_with('"') ? parsed(request.token).get<std::string>() : request.token;
   return values;
 }
 
@@ -61,7 +61,7 @@ std::string filled_with(std::string_view text, Placeholders values, const Escape
 
 /// As long as the client has no token, a query, a form or a list of cookies omits its "name={token}".
 std::string without_absent_token(const std::string& text, const Api& api, const Request& request) {
-  if (api.token.empty() || !request.token.is_null()) return text;
+  if (api.token.empty() || request.token != kNoToken) return text;
   static const Regex kPair(R"([\w.-]+=\{token\}(&|; *)|[?&;]? *[\w.-]+=\{token\}$)");
   return kPair.replaced_in(text, "");
 }
@@ -71,7 +71,7 @@ std::string filled(std::string text, const Api& api, const Request& request, Enc
   if (encoding == Encoding::percent) text = without_absent_token(text, api, request);
   if (encoding == Encoding::json && !api.token.empty()) replace_all(text, R"("{token}")", kToken);
   return filled_with(text, placeholders_of(api, request), [&](const std::string&, const std::string& name, const std::string& value) {
-    if (encoding == Encoding::json) return name == kToken ? request.token.dump() : json_escaped(value);
+    if (encoding == Encoding::json) return name == kToken ? request.token : json_escaped(value);
     return encoding == Encoding::percent ? percent_encoded(value) : value;
   });
 }
@@ -128,7 +128,7 @@ struct HttpTemplate {
 /// Returns the header with its line break, or "" if it would carry a token that the client does not have yet.
 std::string header_line(const std::string& header, const Api& api, const Request& request) {
   const std::string text = without_absent_token(header, api, request);
-  const bool lacks_token = !api.token.empty() && request.token.is_null() && text.find(kToken) != std::string::npos;
+  const bool lacks_token = !api.token.empty() && request.token == kNoToken && text.find(kToken) != std::string::npos;
   if (lacks_token || (text != header && text.ends_with(':'))) return "";
   const auto as_one_line = [](const std::string&, const std::string& name, const std::string& value) {
     const bool is_verbatim = name == kToken || name.starts_with(kVariablePlaceholder);
@@ -225,7 +225,9 @@ std::optional<std::string> lack_of_template(const Api& api, Kind kind) {
   return std::nullopt;
 }
 
-bool sends_token(const Api& api) { return (api.write + api.read + api.cas + joined(api.headers, "")).find(kToken) != std::string::npos; }
+bool sends_token(const Api& api, Kind kind) {
+  return (template_for(api, kind) + joined(api.headers, "")).find(kToken) != std::string::npos;
+}
 
 bool chooses_node(const Api& api) {
   const auto names_node = [&](const std::string& command) {

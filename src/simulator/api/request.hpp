@@ -14,6 +14,7 @@ namespace clio::api {
 /// The client adds this offset to each value that it writes, because nine digits are easy to distinguish from versions and status codes.
 inline constexpr std::int64_t kValueBase = 731'000'000;
 inline constexpr std::int64_t kValueMax = 8'999'999;
+inline constexpr const char* kNoToken = "null";
 
 /// A read, a write or a compare-and-set. Values range from 1 to kValueMax; `value` and `expected` are 0 if the operation does not use them.
 struct Request {
@@ -22,7 +23,7 @@ struct Request {
   std::int64_t value = 0, expected = 0;
   std::uint64_t id = 1;  ///< unique within a run, and higher than that of the client's earlier requests
   std::size_t client = 1;
-  nlohmann::ordered_json token = nullptr;  ///< from the client's last response that had one
+  std::string token = kNoToken;  ///< as JSON, from the client's last response that had one
 };
 
 /// The node that gets a request, as an index into the addresses of all nodes.
@@ -39,8 +40,9 @@ struct Target {
 [[nodiscard]] const std::string& template_for(const Api& api, Kind kind);
 /// Returns nullopt if the request template for `kind` is valid. Otherwise returns what was expected, such as "a template with {key}".
 [[nodiscard]] std::optional<std::string> lack_of_template(const Api& api, Kind kind);
-/// True if a template or a header contains {token}.
-[[nodiscard]] bool sends_token(const Api& api);
+/// True if the template for `kind`, or a header, contains {token}.
+[[nodiscard]] bool sends_token(const Api& api, Kind kind);
+[[nodiscard]] inline bool sends_token(const Api& api) { return sends_token(api, Kind::read) || sends_token(api, Kind::write); }
 /// False if a command leaves the choice of the node to the client program.
 [[nodiscard]] bool chooses_node(const Api& api);
 /// Returns the bytes to send, or the command to run. Returns nullopt if the protocol cannot encode the key (for example, Protocol::lines

@@ -29,7 +29,7 @@ struct Response {
   std::string without_errors = {};  ///< for a command that wrote to its standard error: `text` without that part
   std::string body = {};            ///< the HTTP body, the lines or the command's output, as received
   std::vector<std::pair<std::string, std::string>> headers = {};  ///< all HTTP headers, as names and values
-  std::optional<nlohmann::ordered_json> token = {};               ///< the value of Api::token, if the response has that field
+  std::optional<std::string> token = {};                          ///< the value of Api::token as JSON, unless it is absent or null
 
   [[nodiscard]] bool has_arrived() const { return state == State::unframed || state == State::framed; }
 };

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 #include <deque>
+#include <functional>
 
 #include "base/json/shallow_json.hpp"
 #include "base/text/utf8.hpp"
@@ -17,6 +18,29 @@ void erase_field(std::string& text, const std::string& field) {
   for (const std::string& form : {field + ",", "," + field, field + "; ", "; " + field, " (" + field + ")", field}) {
     if (const std::size_t at = text.find(form); at != std::string::npos) return void(text.erase(at, form.size()));
   }
+}
+
+/// Returns the member's value as the server wrote it, but on one line. Printing the parsed value would round a long number.
+std::string source_of(const Field& field, const std::string& body) {
+  const std::string name = nlohmann::json(field.name).dump();
+  const nlohmann::ordered_json leaves = field.value.flatten();
+  const bool may_be_rounded = std::any_of(leaves.begin(), leaves.end(), std::mem_fn(&nlohmann::ordered_json::is_number_float));
+  for (std::size_t at = body.find(name); at != std::string::npos && may_be_rounded; at = body.find(name, at + 1)) {
+    std::string text = body.substr(std::min(body.size(), body.find_first_not_of(": \t\r\n", at + name.size())));
+    std::erase_if(text, [](char c) { return c == '\r' || c == '\n'; });
+    const std::string ends = field.value.is_structured() ? "]}" : ", \t}";
+    for (std::size_t end = text.find_first_of(ends); end != std::string::npos; end = text.find_first_of(ends, end + 1)) {
+      std::string source = text.substr(0, field.value.is_structured() ? end + 1 : end);
+      if (parse_shallow<nlohmann::ordered_json>(source, nullptr, false) == field.value) return source;
+    }
+  }
+  return field.value.dump();
+}
+
+bool may_report_failure(const Field& field, Kind kind) {
+  const bool is_blank =
+      field.value.is_null() || field.value == false || field.value.dump().find_first_not_of("0\"[]{},./:") == std::string::npos;
+  return has_error_word(tokens_of(field.text)) || (kind != Kind::read && is_blank);
 }
 
 }  // namespace
@@ -45,13 +69,13 @@ std::vector<Field> fields_of(const Response& response) {
   return fields;
 }
 
-Response with_fields_set_aside(Response response, const Api& api) {
+Response with_fields_set_aside(Response response, const Api& api, Kind kind) {
   if (api.token.empty() && api.varies.empty()) return response;
   for (const Field& field : fields_of(response)) {
     const auto is_named = [&](const std::string& name) { return boost::iequals(name, field.name); };
     const bool is_token = is_named(api.token) && !response.token;
-    if (is_token) response.token.emplace(field.value);
-    if (!is_token && (std::ranges::none_of(api.varies, is_named) || has_error_word(tokens_of(field.text)))) continue;
+    if (is_token && !field.value.is_null()) response.token = source_of(field, response.body);
+    if (!is_token && (std::ranges::none_of(api.varies, is_named) || may_report_failure(field, kind))) continue;
     erase_field(response.text, field.text);
     erase_field(response.without_errors, field.text);
   }

@@ -18,7 +18,7 @@ struct Field {
 [[nodiscard]] std::vector<Field> fields_of(const Response& response);
 
 /// Moves the first field named Api::token into Response::token, and removes the fields of Api::varies from the text. A varying field stays
-/// if it mentions an error.
-[[nodiscard]] Response with_fields_set_aside(Response response, const Api& api);
+/// if it mentions an error. In the response to an update, it also stays if it is null, false, empty or zero.
+[[nodiscard]] Response with_fields_set_aside(Response response, const Api& api, Kind kind);
 
 }  // namespace clio::api

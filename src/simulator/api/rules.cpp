@@ -24,9 +24,9 @@ std::string suggested_rule(const Tokens& response) {
 
 RuleSet::RuleSet(const Api& api) : protocol_(api.protocol) {
   using enum Meaning;
-  const std::map<Kind, std::vector<Meaning>> meanings{{Kind::write, {unknown, acknowledged, rejected}},
-                                                      {Kind::read, {unknown, value, missing, rejected}},
-                                                      {Kind::cas, {unknown, swapped, mismatch, rejected}}};
+  const std::map<Kind, std::vector<Meaning>> meanings{{Kind::write, {unknown, acknowledged, wrong_node, rejected}},
+                                                      {Kind::read, {unknown, value, missing, wrong_node, rejected}},
+                                                      {Kind::cas, {unknown, swapped, mismatch, wrong_node, rejected}}};
   for (const auto& [kind, in_order] : meanings) {
     std::vector<Rule>& rules = rules_[kind];
     for (const Meaning meaning : in_order) {
@@ -40,8 +40,9 @@ Interpretation RuleSet::interpret(const Request& request, const Response& respon
   const Tokens tokens = masked(response.text, request.key);
   for (const auto& [meaning, pattern] : of_kind(request.kind)) {
     const bool is_update = meaning == Meaning::acknowledged || meaning == Meaning::swapped;
+    const bool is_rejection = meaning == Meaning::rejected || meaning == Meaning::wrong_node;
     const std::optional<std::int64_t> value = match(pattern, tokens, is_update ? request.value : 0);
-    if (value && (meaning != Meaning::rejected || !may_be_success(request.kind, tokens, response))) return {meaning, *value};
+    if (value && (!is_rejection || !may_be_success(request.kind, tokens, response))) return {meaning, *value};
   }
   // A program that has printed a value may also have logged a warning.
   for (const auto& [meaning, pattern] : of_kind(request.kind)) {

@@ -451,7 +451,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
 
 run::Plan plan_of_clients(const run::Scenario& config) {
   if (config.calls_on_demand()) return {};
-  return run::plan_of(config);
+  return run::plan_of(config, /*stream=*/2);
 }
 
 Result<ClientRunResult, std::string> run_clients(Runtime& runtime, const run::Scenario& config, const std::string& command,

@@ -135,7 +135,7 @@ void ClientSessions::ask(std::size_t place, ClientRequestLine request,
       return then(asked, ClientAnswerLine{});
     }
     if (reply->status != Status::ok) note_failure(place, asked, *reply);
-    if (reply->ends_session) rename(place, "left a node that rejects reads");
+    if (reply->ends_session) rename(place, "left a node that rejects its requests");
     if (const std::string objection = reply->status == Status::ok ? answer_check_.objection(asked, *reply) : ""; !objection.empty()) {
       result_.misanswered = result_.misanswered || !failure_;
       give_up("the client's response cannot be checked: " + objection + exchange_of(client));

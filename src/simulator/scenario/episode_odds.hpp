@@ -15,6 +15,7 @@ struct EpisodeOdds {
   Time restart = 0;               ///< the longest time that a node gets to restart; 0 if no node crashes
   Time clock_jump = 0;            ///< the largest step of a wall clock; 0 if there are none
   double resets = 0;              ///< the share of episodes whose held packets are lost
+  double overtaking = 0.4;        ///< the share of hidden writes whose packets are overtaken by later ones
   Holds holds = Holds::delay;
   bool moves = false;  ///< if true, every call names its node, and clients sometimes move
 

@@ -121,15 +121,13 @@ class EpisodeDraw {
   void play_with_hidden_write() {
     draw_chain({});
     const std::size_t restarts_before = odds_.restart > 0 && random_.chance(0.15) ? 1 + random_.below(chain_.size() - 1) : 0;
-    bool has_conflict = false;
+    const std::size_t victim_writes_after = !random_.chance(0.4) ? SIZE_MAX : std::min(hidden_ + random_.below(2), chain_.size() - 1);
+    const bool has_conflict = victim_writes_after != SIZE_MAX && random_.chance(0.65);
     for (std::size_t hop = 0; hop < chain_.size(); ++hop) {
       link_to_previous(hop);
       if (hop > 0 && hop == restarts_before) restart_deaf(chain_[hop].session);
       hop == hidden_ ? write_hidden() : write(chain_[hop].session, chain_[hop].key);
-      if (hop == hidden_ && random_.chance(0.3)) {
-        has_conflict = random_.chance(0.5);
-        write(victim_, has_conflict ? chain_[hop].key : unused_key());
-      }
+      if (hop == victim_writes_after) write(victim_, has_conflict ? chain_[hop].key : unused_key());
       if (hop == hidden_ && random_.chance(0.12)) wait_for_timeouts();  // the write may itself wait for the victim
     }
     if (random_.chance(0.2)) wait_for_timeouts();
@@ -139,7 +137,7 @@ class EpisodeDraw {
     release_links();
     if (!has_conflict) return;
     now_ += 2 * odds_.step;
-    for (const std::size_t session : {victim_, chain_[hidden_].session}) read(session, chain_[hidden_].key);
+    for (const std::size_t session : {victim_, chain_[victim_writes_after].session}) read_chain(session, session);
   }
 
   void write_chain() {
@@ -159,7 +157,7 @@ class EpisodeDraw {
     NodeSet deaf = NodeSet().with(group_.node(victim_));
     if (hidden_ + 1 < chain_.size() && chain_[hidden_ + 1].link == Hop::Link::read_ahead)
       deaf.insert(group_.node(chain_[hidden_ + 1].session));
-    const bool is_overtaken = random_.chance(0.4);
+    const bool is_overtaken = random_.chance(odds_.overtaking);
     const std::size_t first = holds_.size();
     for (const Node node : scenario_.cluster().targets()) {
       if (is_overtaken || node == group_.node(hop.session) || random_.chance(0.15)) hold(node, deaf);
@@ -307,9 +305,9 @@ bool suits_episodes(const Scenario& scenario) {
 
 Episodes draw_episodes(const Scenario& scenario) { return EpisodeDraw(scenario).all(); }
 
-Plan plan_of(const Scenario& scenario) {
+Plan plan_of(const Scenario& scenario, std::uint64_t stream) {
   if (scenario.plan) return *scenario.plan;
-  return scenario.faults.episodes ? draw_episodes(scenario).plan : draw_plan(scenario.workload, Random(scenario.seed).fork(kPlan));
+  return scenario.faults.episodes ? draw_episodes(scenario).plan : draw_plan(scenario.workload, Random(scenario.seed).fork(stream));
 }
 
 }  // namespace clio::run

@@ -23,7 +23,7 @@ struct Episodes {
 /// to Episodes::duration returns the same. Preconditions: suits_episodes(), and `scenario.faults.episodes` is set.
 [[nodiscard]] Episodes draw_episodes(const Scenario& scenario);
 
-/// Returns the scenario's plan, or else generates it: from episodes if the run has them, and otherwise from the workload.
-[[nodiscard]] Plan plan_of(const Scenario& scenario);
+/// Returns the scenario's plan, or else generates it: from episodes if the run has them, and otherwise from the workload and `stream`.
+[[nodiscard]] Plan plan_of(const Scenario& scenario, std::uint64_t stream);
 
 }  // namespace clio::run

@@ -57,9 +57,11 @@ bool is_calm_upgrade_of(const Swarm& swarm, std::uint64_t seed) {
          (seed % kCycle == kRollingUpgrade || seed % kCycle == kUpgradeAtOnce);
 }
 
-/// The odd seeds have episodes. If the user's faults take the even seeds, some odd ones are left for rounds.
+/// Usually the odd seeds have episodes. If the user's faults take the even seeds, some odd ones are left for rounds. An application has a
+/// cycle of focuses, and an odd period lets each of them have its turn.
 bool is_turn_of_episodes(const Swarm& swarm, std::uint64_t seed) {
-  return swarm.has_episodes() && seed % (swarm.names_timed_fault() ? 4 : 2) == 1 && !is_calm_upgrade_of(swarm, seed);
+  const std::uint64_t period = swarm.has_rare_rounds() ? 5 : swarm.names_timed_fault() ? 4 : 2;
+  return swarm.has_episodes() && seed % period == 1 && !is_calm_upgrade_of(swarm, seed);
 }
 
 /// Episodes rely on the clock, so their runs have no faults at random times. Each run omits some of the episodes' own faults.
@@ -76,6 +78,7 @@ Faults faults_of_episodes(const Swarm& swarm, const Faults& of_start, Random ran
   if (random.chance(0.8) && swarm.allows("crash") && !swarm.has_fixed_length()) odds.restart = std::max(swarm.scale, 2 * odds.step);
   if (random.chance(0.8) && swarm.allows("clock")) odds.clock_jump = faults.clock_jump;
   if (random.chance(0.25) && swarm.allows("reset")) odds.resets = 0.1;
+  if (!swarm.allows("reordering")) odds.overtaking = 0;
   if (has_tracer) odds.holds = EpisodeOdds::Holds::queue;
   odds.moves = swarm.episodes == Swarm::Episodes::moving;
   return faults;
@@ -116,7 +119,8 @@ class ProfileDraw {
            (swarm_.only_rounds || (place != kFirstByClock && place != kSecondByClock && place != kThirdByClock));
   }
   [[nodiscard]] bool has_single_operations() const {
-    return has_rounds() && (seed_ % kCycle == kSingleOperations || (swarm_.is_leaderless && (seed_ % 2 == 0 || seed_ % 3 == 0)));
+    const std::uint64_t turn = swarm_.has_episodes() ? seed_ / 2 : seed_;
+    return has_rounds() && (seed_ % kCycle == kSingleOperations || (swarm_.is_leaderless && (turn % 2 == 0 || turn % 3 == 0)));
   }
   /// Whether this is the profile of `--faults all`.
   [[nodiscard]] bool is_all() const { return !has_rounds() && !focus_ && !is_calm_upgrade() && stream("all").chance(kShareOfAll); }

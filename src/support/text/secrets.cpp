@@ -206,7 +206,7 @@ class SecretFinder {
   std::size_t hide(const ShellText& word, std::size_t begin, std::size_t end) {
     if (begin >= end || word.letters[begin].expands) return end;
     for (const std::string_view placeholder :
-         std::array<std::string_view, 5>{kVariablePlaceholder, "{key", "{value", "{request_id}", "{client_id}"}) {
+         std::array<std::string_view, 6>{kVariablePlaceholder, "{key", "{value", "{request_id}", "{client_id}", "{token}"}) {
       if (word.text.substr(begin, end - begin).find(placeholder) != std::string::npos) return end;
     }
     values.push_back(word.text.substr(begin, end - begin));

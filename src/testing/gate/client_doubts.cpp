@@ -2,13 +2,14 @@
 #include "src/testing/gate/client_doubts.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "base/text/shell_word.hpp"
 #include "base/text/utf8.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/support/listed.hpp"
-#include "src/simulator/api/api.hpp"
+#include "src/simulator/api/request.hpp"
 #include "src/support/text/regex.hpp"
 
 namespace clio::gate {
@@ -53,8 +54,14 @@ std::string remark_on_moving_clients(const std::string& api_text, const History&
                                      const std::function<bool(const History&)>& is_satisfied) {
   const auto lacks_node = [&](OpId op) { return history.status(op) == Status::ok && history.node(op) == kNoNode; };
   if (history.transactional() || std::ranges::any_of(all_operations(history), lacks_node)) return "";
+  std::map<ProcessId, NodeId> latest;  // an operation without a response stays in the session of its neighbours
+  for (const OpId op : all_operations(history)) {
+    if (history.node(op) != kNoNode) latest.try_emplace(history.process(op), history.node(op));
+  }
   const auto at_one_node = [&](Operation& row, HistoryBuilder& builder) {
-    row.process = builder.process(Value(builder.process_name(row.process).to_json() + "@" + std::to_string(index(row.node))));
+    NodeId& node = latest[row.process];
+    if (row.node != kNoNode) node = row.node;
+    row.process = builder.process(Value(builder.process_name(row.process).to_json() + "@" + std::to_string(index(node))));
     row.value = builder.value(history.value_at(row.value));
     row.expected = builder.value(history.value_at(row.expected));
   };
@@ -67,7 +74,11 @@ std::string remark_on_moving_clients(const std::string& api_text, const History&
            "It wrote elsewhere because its own node rejects writes. If clients must read where they write, pass --reads primary to clio "
            "try.";
   const std::string option = "If clients must stay at one node, pass --reads sticky to clio try, or set \"reads\" in the gate's \"api\".";
-  return finding + (api.token.empty() ? option + " If they must carry a token, pass --token FIELD." : "It sent its token. " + option);
+  if (api.token.empty()) return finding + option + " If they must carry a token, pass --token FIELD.";
+  for (const Kind kind : {Kind::read, Kind::write}) {
+    if (!sends_token(api, kind)) return finding + "The template for " + std::string(name_of(kind)) + "s has no {token}.";
+  }
+  return finding + "It sent its token. " + option;
 }
 
 std::string remark_on_wrapped_values(const History& history) {

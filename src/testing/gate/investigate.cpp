@@ -79,7 +79,7 @@ const run::Finding* own_finding(const Run& run, const std::vector<run::Finding>&
 std::string remark_on_causal_models(const Run& run, const Model* violated) {
   const Model* const other = violated == &kCausal ? &kCausalConvergent : violated == &kCausalConvergent ? &kCausal : nullptr;
   if (!contains(run.judged, other) || contains(run.violated, other) || contains(run.undecided, other) || !run.cut_short.empty()) return "";
-  return "The run satisfies " + std::string(other->id) +
+  return "The whole run satisfies " + std::string(other->id) +
          ". Use causal-convergent for a store whose replicas agree on the winner of concurrent writes, as with last-writer-wins. Use causal "
          "for a store whose replicas apply concurrent writes in the order of arrival.";
 }
@@ -163,7 +163,7 @@ class Investigation {
     else if (small_history_) tell_of_messages(nullptr), failure_.timeline = timeline_of(*small_history_, {}, course_, failure_.history);
     if (const std::string missing = still_missing_text(run_.coverage); about_ == &kEventual && !missing.empty())
       failure_.remarks.push_back("In the whole run, " + missing + ".");
-    if (const std::string other = remark_on_causal_models(run_, about_); !other.empty()) failure_.remarks.push_back(other);
+    if (const std::string other = remark_on_causal_models(run_, about_); !other.empty()) failure_.remarks.insert(failure_.remarks.begin(), other);
     tell_other_symptoms();
     if (!case_.expect.names_mechanism() || run_.has_mechanism) failure_.advice = case_.advice;
     write();

@@ -26,6 +26,22 @@ TEST(RequestTemplates, MakeAnHttpRequest) {
             "731000035");
 }
 
+TEST(RequestTemplates, OmitATokenUntilThereIsOne) {
+  const Api api{.write = R"(PUT /{key}?c={token}&v={value} {"a": {token}, "b": "{token}"})",
+                .headers = {"X-C: {token}", "Cookie: c={token}; d=1", "Cookie: e={token}"},
+                .token = "c"};
+  const auto sent = [&](const char* token) {
+    return *bytes_of(api, {.kind = Kind::write, .key = "k", .value = 1, .token = token}, {kAddresses});
+  };
+  EXPECT_TRUE(sent("null").starts_with("PUT /k?v=731000001 "));
+  EXPECT_TRUE(sent("null").ends_with("22\r\nCookie: d=1\r\n\r\n{\"a\": null, \"b\": null}")) << sent("null");
+  EXPECT_TRUE(sent(R"({"z":1,"a":[2]})").ends_with(R"({"a": {"z":1,"a":[2]}, "b": {"z":1,"a":[2]}})"));
+  const std::string text = sent(R"("a=\"b\r\nX: 1")");
+  EXPECT_TRUE(text.starts_with("PUT /k?c=a%3D%22b%0D%0AX%3A%201&v=731000001 ")) << text;
+  EXPECT_NE(text.find("X-C: a=\"b\r\nCookie: c=a=\"b; d=1\r\nCookie: e=a=\"b\r\n\r\n"), std::string::npos) << text;
+  EXPECT_TRUE(write_of({.write = "PUT /{key}/{token} {value}"}).starts_with("PUT /k0/{token} "));
+}
+
 TEST(RequestTemplates, EscapeAKeyForItsPlace) {
   const std::string key = "a \"b\"/&{value}";
   EXPECT_TRUE(write_of({.write = "PUT /{key}?v={value}"}, key).starts_with("PUT /a%20%22b%22%2F%26%7Bvalue%7D?v=731000035 "));

@@ -1,5 +1,7 @@
 #include <gtest/gtest.h>
 
+#include "src/simulator/api/changing_fields.hpp"
+#include "src/simulator/api/response_fields.hpp"
 #include "src/simulator/api/rules.hpp"
 
 namespace clio::api {
@@ -16,6 +18,38 @@ TEST(Responses, OfHttpKeepOnlyWhatCanMatter) {
   EXPECT_EQ(response.text, R"(200 (X-Term: 3) {"a":2,"b":1})");
   for (std::size_t length = 0; length < bytes.size(); ++length)
     EXPECT_EQ(parse_response(Protocol::http, bytes.substr(0, length), true).state, State::incomplete) << length;
+}
+
+TEST(Responses, LoseTheirTokenAndTheirVaryingFields) {
+  const auto with = [](const std::string& headers, const std::string& body, const Api& api) {
+    return with_fields_set_aside(parse_response(Protocol::http, "HTTP/1.0 200 OK\r\n" + headers + "\r\n" + body, true), api, Kind::write);
+  };
+  const Response nested = with("", R"({"meta": {"vc": {"z": 1, "a": 2}}, "result": "ok"})", {.token = "vc"});
+  EXPECT_EQ(nested.text, R"(200 {"meta":{},"result":"ok"})");
+  EXPECT_EQ(nested.token, R"({"z":1,"a":2})");
+  EXPECT_EQ(with("X-C: 1.2\r\n", "ok", {.token = "x-c"}).text, "200 ok");
+  EXPECT_EQ(with("X-C: 1.2\r\nX-D: 3\r\n", "ok", {.token = "x-d"}).text, "200 (X-C: 1.2) ok");
+  EXPECT_EQ(with("Set-Cookie: a=1\r\nSet-Cookie: c=YQ==; Path=/\r\n", "ok", {.token = "c"}).token, R"("YQ==")");
+  EXPECT_EQ(with("", R"({"c": 123456789012345678901234567890})", {.token = "c"}).token, "123456789012345678901234567890");
+  EXPECT_EQ(with("", "{\"c\": [[1],\n 1.10], \"d\": []}", {.token = "c"}).token, "[[1], 1.10]");
+  EXPECT_FALSE(with("", R"({"c": null})", {.token = "c"}).token);
+  EXPECT_EQ(with("", R"({"commit": null})", {.varies = {"commit"}}).text, R"(200 {"commit":null})");
+  EXPECT_FALSE(with("", R"({"error": "none"})", {.token = "c"}).token);
+  EXPECT_EQ(with("", R"({"a": 1, "log": [1, 2]})", {.varies = {"log"}}).text, R"(200 {"a":1})");
+  EXPECT_EQ(with("", R"({"log": ["failed"]})", {.varies = {"log"}}).text, R"(200 {"log":["failed"]})");
+}
+
+TEST(Responses, HaveAChangingFieldIgnoredUnlessItMayStateTheOutcome) {
+  std::vector<Observation> observations;
+  for (int i = 1; i <= 20; ++i) {
+    const nlohmann::json body{
+        {"vc", {{"n" + std::to_string(i % 3), i}}},   {"list", {i, 0}},           {"text", std::to_string(i) + "/0"},
+        {"status", "committed:" + std::to_string(i)}, {"pair", {"committed", i}}, {"meta", {{"copies", 3}, {"index", i}}}};
+    observations.push_back({.response = parse_response(Protocol::lines, body.dump(), true), .phase = Observation::Phase::main});
+  }
+  const ChangingFields found = changing_fields(observations, {});
+  EXPECT_EQ(found.compound, (std::vector<std::string>{"list", "text", "vc"}));
+  EXPECT_EQ(found.likely_token, "vc");
 }
 
 TEST(Responses, WithoutALengthEndWithTheConnection) {

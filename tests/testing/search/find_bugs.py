@@ -13,7 +13,7 @@ LINEARIZABLE = {"keeps": ["linearizable"]}
 STICKY = {"write": "PUT /kv/{key} {value}", "read": "GET /kv/{key}", "reads": "sticky", "varies": ["context"],
           "acknowledged": ['200 {"result":"saved"}'], "value": ['200 {"value":"{value}"}'], "missing": ['404 {"error":"no such key"}']}
 TOKEN = {**STICKY, "write": 'PUT /kv/{key} {"value": "{value}", "context": {token}}', "read": 'GET /kv/{key} {"context": {token}}',
-         "reads": "any", "token": "context", "varies": []}
+         "reads": "any", "token_field": "context", "varies": []}
 CAUSAL = {"api": STICKY, "keeps": ["causal-convergent"]}
 SERVERS = {
     "causal": ("lecture_servers", CAUSAL),

@@ -68,6 +68,7 @@ std::string rules_text(const api::Api& api) {
                                        {swapped, "a cas succeeds with"},
                                        {mismatch, "a cas finds another value if"},
                                        {rejected, "a rejection looks like"},
+                                       {wrong_node, "a client changes nodes after"},
                                        {unknown, "the outcome is unknown after"}}) {
     std::vector<std::string> rules = api.rules_for(meaning);
     if (rules.empty() && meaning == missing) rules.emplace_back("(not known, so only reads that return a value are checked)");

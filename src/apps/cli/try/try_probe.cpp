@@ -16,7 +16,9 @@ namespace {
 
 /// Returns the test without its faults. Throws UsageError or WrongMember, which name the option that is wrong.
 TestDescription validated_test(const TriedGate& gate, const api::Api& api) {
-  expect_valid(api, api::Rules::optional, [](const std::string& field) { return field == "headers" ? "--header" : "--" + field; });
+  expect_valid(api, api::Rules::optional, [](const std::string& field) {
+    return field == "headers" ? "--header" : field == "token_field" ? "--token" : "--" + field;
+  });
   ServersToRun servers = gate.servers;
   servers.api = json_of(api).dump();
   if (const auto objection = objection_to(servers, spelling_of_options())) throw UsageError(*objection);
