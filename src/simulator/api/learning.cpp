@@ -103,7 +103,7 @@ class Learner {
     expect_working_updates();
     expect_no_success_without_server();
     list_rejections();
-    if (api_.reads == Readers::sticky) list_wrong_nodes(Kind::write), list_wrong_nodes(Kind::read);
+    if (api_.reads == Readers::sticky) list_wrong_nodes();
   }
 
   /// The observations after the warm-up that the rules so far give this meaning.
@@ -354,23 +354,25 @@ class Learner {
     return joined(rules, " ", [&](const std::string& rule) { return option(meaning, rule); });
   }
 
-  /// Lists the errors that came only from nodes which never served this kind of request, as is usual for followers.
-  void list_wrong_nodes(Kind kind) {
+  /// Lists the errors that came only from nodes which never served that kind of request, as is usual for followers.
+  void list_wrong_nodes() {
     const RuleSet rules(api_);
-    const auto serves = [&](const Observation* rejected) {
-      return std::ranges::any_of(all_, [&](const Observation& one) {
-        return one.node == rejected->node && one.request.kind == kind &&
-               rules.interpret(one.request, one.response).meaning.value_or(Meaning::unknown) < Meaning::rejected;
-      });
-    };
-    Observations errors = with_meaning(kind, std::nullopt);
-    std::ranges::copy(with_meaning(kind, Meaning::rejected), std::back_inserter(errors));
-    std::vector<std::string>& patterns = api_.rules[Meaning::wrong_node];
-    for (const Shape& shape : shapes_of(api_.protocol, errors, hints_.varying_fields)) {
-      if (std::ranges::any_of(shape.seen, serves)) continue;
-      std::erase(api_.rules[Meaning::rejected], shape.text());
-      if (std::ranges::count(patterns, shape.text()) == 0) patterns.push_back(shape.text());
+    std::set<std::pair<std::size_t, Kind>> served;
+    Observations errors;
+    for (const Observation& one : all_) {
+      const Meaning meaning = rules.interpret(one.request, one.response).meaning.value_or(Meaning::rejected);
+      if (meaning < Meaning::rejected) served.emplace(one.node, one.request.kind);
+      if (meaning == Meaning::rejected && one.phase == Phase::main && one.request.kind != Kind::cas) errors.push_back(&one);
     }
+    std::set<std::string> patterns;
+    for (const Shape& shape : shapes_of(api_.protocol, errors, hints_.varying_fields)) {
+      const auto is_temporary = [&](const Observation* one) {
+        return served.contains({one->node, one->request.kind}) && match(shape.pattern, masked(one->response.text, one->request.key));
+      };
+      if (std::ranges::none_of(errors, is_temporary)) patterns.insert(shape.text());
+    }
+    std::erase_if(api_.rules[Meaning::rejected], [&](const std::string& rule) { return patterns.contains(rule); });
+    api_.rules[Meaning::wrong_node].assign(patterns.begin(), patterns.end());
   }
 
   /// The gate does not warn about these responses.
