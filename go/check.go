@@ -11,14 +11,12 @@
 //	clio.Require(t, clio.Operations(model, operations), "linearizable")
 //
 // The checks are run by the clio program. Its path is taken from $CLIO; if that is not set, clio must be on the PATH.
+// One clio process serves many checks, and exits with the test.
 package clio
 
 import (
-	"bufio"
 	"bytes"
-	"errors"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
 	"strings"
@@ -33,13 +31,15 @@ type History interface {
 
 // input is a history as the program gets it.
 type input struct {
-	path   string                // of a file; or empty, and
-	write  func(io.Writer) error // writes the history for the program
-	keep   func(io.Writer) error // writes the same lines for people
+	path   string        // of a file; or "-", and
+	lines  []byte        // are the history for the program
+	keep   func() []byte // returns the same lines for people
 	flags  []string
 	model  *modelServer // nil unless the model is written in Go
 	judged []judgement  // what the program said of it, a history each
 }
+
+const standardInput = "-"
 
 // File is the path of a history in any format that Clio reads.
 type File string
@@ -47,6 +47,9 @@ type File string
 func (f File) prepare(string) (*input, error) {
 	if _, err := os.Stat(string(f)); err != nil {
 		return nil, err
+	}
+	if f == standardInput {
+		f = "./" + f
 	}
 	return &input{path: string(f)}, nil
 }
@@ -132,6 +135,9 @@ func (o Options) within(t TB) Options {
 		if deadline, ok := test.Deadline(); ok && time.Until(deadline) > time.Millisecond {
 			o.Timeout = time.Until(deadline) / 5 * 4
 		}
+		if o.Timeout > time.Minute { // the worker parses its arguments only when they change
+			o.Timeout = o.Timeout.Truncate(time.Second)
+		}
 	}
 	return o
 }
@@ -144,7 +150,7 @@ func (o Options) check(history History, consistency string) (Verdict, *input, er
 	if err != nil {
 		return Verdict{}, nil, fmt.Errorf("clio: %w", err)
 	}
-	arguments := append([]string{"check", "--model=" + consistency}, in.flags...)
+	arguments := append([]string{"--model=" + consistency}, in.flags...)
 	if strings.Contains(strings.Join(o.Flags, " "), "--timeout") {
 		o.Timeout = 0
 	} else if o.Timeout > 0 {
@@ -156,7 +162,7 @@ func (o Options) check(history History, consistency string) (Verdict, *input, er
 	if o.AllowUntested {
 		arguments = append(arguments, "--allow-untested")
 	}
-	verdict, err := in.judge(append(arguments, o.Flags...), o.Timeout)
+	verdict, err := in.judge(arguments, o)
 	if err != nil {
 		return Verdict{}, nil, fmt.Errorf("clio: %w%s", err, in.kept())
 	}
@@ -185,57 +191,57 @@ func (in *input) provesNothing() bool {
 	return false
 }
 
-// judge runs the program. Its exit status is the answer (docs/exit-status.md).
-func (in *input) judge(arguments []string, timeout time.Duration) (Verdict, error) {
-	path, err := program()
-	if err != nil {
-		return Verdict{}, err
-	}
-	if in.path == "" {
-		if in.path, err = temporaryFile(in.write); err != nil {
-			return Verdict{}, err
-		}
-		defer os.Remove(in.path)
-	}
-	jsonFile, err := temporaryFile(func(io.Writer) error { return nil })
-	if err != nil {
-		return Verdict{}, err
-	}
-	defer os.Remove(jsonFile)
-	var said, complained *bytes.Buffer
-	var command *exec.Cmd
-	newCommand := func() *exec.Cmd {
-		said, complained = &bytes.Buffer{}, &bytes.Buffer{}
-		command = exec.Command(path, append(arguments, "--json-file="+jsonFile, "--", in.path)...)
-		command.Stdout, command.Stderr = said, complained
-		return command
-	}
-	if in.model != nil {
-		err = in.model.run(newCommand, timeout)
-	} else {
-		err = newCommand().Run()
-	}
+// judge runs the check. Its exit status is the answer (docs/exit-status.md).
+func (in *input) judge(arguments []string, o Options) (Verdict, error) {
+	result, verdicts, err := in.runWithJSON(arguments, o)
 	if err == errTimeout {
-		return Verdict{Answer: Unknown, Explanation: fmt.Sprintf("%v, after %v; raise Options.Timeout", err, timeout)}, nil
+		return Verdict{Answer: Unknown, Explanation: fmt.Sprintf("%v, after %v; raise Options.Timeout", err, o.Timeout)}, nil
 	}
-	var exit *exec.ExitError
-	if err != nil && !errors.As(err, &exit) {
+	if err != nil {
 		return Verdict{}, err
 	}
-	text := said.String() + complained.String()
-	if in.write != nil {
-		text = strings.NewReplacer(in.path+"\n", "", in.path+":", "history:", in.path, "HISTORY").Replace(text)
+	text := string(result.stdout) + string(result.stderr)
+	if in.path == standardInput {
+		text = strings.ReplaceAll("\n"+strings.TrimPrefix(text, "-\n"), "\n-:", "\nhistory:")[1:]
 	}
 	text = strings.TrimRight(text, "\n")
-	answer, judged := map[int]Answer{0: Satisfied, 1: Violated, 3: Unknown}[command.ProcessState.ExitCode()]
+	answer, judged := map[int]Answer{0: Satisfied, 1: Violated, 3: Unknown}[result.status]
 	if !judged {
-		return Verdict{}, fmt.Errorf("%s (%v)", strings.TrimPrefix(text, "clio: "), err)
+		return Verdict{}, fmt.Errorf("%s (exit status %d)", strings.TrimPrefix(text, "clio: "), result.status)
 	}
-	// The exit status alone proves nothing: other programs are called clio too, and --help or an empty shard also exits with 0.
-	if in.judged = readJudgements(jsonFile); !confirm(in.judged, answer) {
-		return Verdict{}, fmt.Errorf("%s gave no verdict: it is not Clio, or the flags leave nothing to check\n%s", path, text)
+	// The exit status alone proves nothing: --help or an empty shard also exits with 0.
+	if in.judged = parseJudgements(verdicts); !confirm(in.judged, answer) {
+		return Verdict{}, fmt.Errorf("the program gave no verdict: the flags leave nothing to check\n%s", text)
 	}
 	return Verdict{Answer: answer, Explanation: text}, nil
+}
+
+// runWithJSON also returns the verdicts as JSON. They follow the text on standard output, which is faster than a file. They need a file
+// if there may be several histories, or if the user's flags may print anything else.
+func (in *input) runWithJSON(arguments []string, o Options) (response, []byte, error) {
+	if in.path == standardInput && len(o.Flags) == 0 {
+		result, err := in.run(append(arguments, "--json-file=-"), o.Timeout)
+		lastLine := bytes.LastIndexByte(bytes.TrimSpace(result.stdout), '\n') + 1
+		verdicts := result.stdout[lastLine:]
+		result.stdout = result.stdout[:lastLine]
+		return result, verdicts, err
+	}
+	path, err := temporaryFile(nil)
+	if err != nil {
+		return response{}, nil, err
+	}
+	defer os.Remove(path)
+	result, err := in.run(append(append(arguments, o.Flags...), "--json-file="+path), o.Timeout)
+	verdicts, _ := os.ReadFile(path) // without them, there is no verdict
+	return result, verdicts, err
+}
+
+func (in *input) run(arguments []string, timeout time.Duration) (response, error) {
+	arguments = append(arguments, "--", in.path)
+	if in.model == nil {
+		return runCheck(arguments, in.lines, nil)
+	}
+	return in.model.run(arguments, in.lines, timeout)
 }
 
 // kept writes the history to a file that outlives the test, and returns a line that says where.
@@ -243,7 +249,7 @@ func (in *input) kept() string {
 	if in.keep == nil {
 		return ""
 	}
-	path, err := temporaryFile(in.keep)
+	path, err := temporaryFile(in.keep())
 	if err != nil {
 		return "\nthe history could not be saved: " + err.Error()
 	}
@@ -253,15 +259,12 @@ func (in *input) kept() string {
 	return "\nthe history is in " + path
 }
 
-func temporaryFile(write func(io.Writer) error) (string, error) {
+func temporaryFile(contents []byte) (string, error) {
 	file, err := os.CreateTemp("", "clio-*.jsonl")
 	if err != nil {
 		return "", err
 	}
-	buffered := bufio.NewWriter(file)
-	if err = write(buffered); err == nil {
-		err = buffered.Flush()
-	}
+	_, err = file.Write(contents)
 	if closing := file.Close(); err == nil {
 		err = closing
 	}

@@ -3,7 +3,6 @@ package clio
 import (
 	"bytes"
 	"encoding/json"
-	"os"
 )
 
 // judgement is what `clio check` writes about one history (docs/schema/check.schema.json).
@@ -24,12 +23,8 @@ func (j judgement) warns(code string) bool {
 	return false
 }
 
-// readJudgements returns nothing unless it can read the whole file.
-func readJudgements(path string) []judgement {
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return nil
-	}
+// parseJudgements returns nothing unless it can read the whole text.
+func parseJudgements(text []byte) []judgement {
 	var all []judgement
 	for _, line := range bytes.Split(bytes.TrimSpace(text), []byte("\n")) {
 		var one judgement

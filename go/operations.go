@@ -3,7 +3,6 @@ package clio
 import (
 	"errors"
 	"fmt"
-	"io"
 	"math"
 	"reflect"
 	"runtime/debug"
@@ -90,9 +89,8 @@ func (h modelHistory) prepare(consistency string) (in *input, err error) {
 	if server.rows = rows; isLinearizable(consistency) {
 		server.search = newSearch(server, rows, len(parts))
 	}
-	in = &input{flags: []string{"--format=native", "--object=pipe:3,4"}, model: server}
-	in.write = func(to io.Writer) error { return writeRows(to, rows, nil) }
-	in.keep = func(to io.Writer) error { return writeRows(to, rows, server) }
+	in = &input{path: standardInput, lines: linesOf(rows, nil), flags: []string{"--format=native", "--object=pipe:3,4"}, model: server}
+	in.keep = func() []byte { return linesOf(rows, server) }
 	return in, nil
 }
 
@@ -252,25 +250,23 @@ func (h modelHistory) nameProcesses(rows []row, consistency string, server *mode
 	return nil
 }
 
-// writeRows writes a line for each row. With a server, the lines also have the operations in words.
-func writeRows(to io.Writer, rows []row, server *modelServer) error {
-	var line []byte
+// linesOf returns a line for each row. With a server, the lines also have the operations in words.
+func linesOf(rows []row, server *modelServer) []byte {
+	lines := make([]byte, 0, 100*len(rows))
 	for _, row := range rows {
-		line = append(append(line[:0], `{"process":`...), row.process...)
-		line = strconv.AppendInt(append(line, `,"op":"step","key":`...), int64(row.part), 10)
-		line = strconv.AppendInt(append(line, `,"number":`...), int64(row.number), 10)
-		line = strconv.AppendInt(append(line, `,"call":`...), row.Call, 10)
-		if line = append(line, `,"return":`...); row.Return == never {
-			line = append(line, "null"...)
+		lines = append(append(lines, `{"process":`...), row.process...)
+		lines = strconv.AppendInt(append(lines, `,"op":"step","key":`...), int64(row.part), 10)
+		lines = strconv.AppendInt(append(lines, `,"number":`...), int64(row.number), 10)
+		lines = strconv.AppendInt(append(lines, `,"call":`...), row.Call, 10)
+		if lines = append(lines, `,"return":`...); row.Return == never {
+			lines = append(lines, "null"...)
 		} else {
-			line = strconv.AppendInt(line, row.Return, 10)
+			lines = strconv.AppendInt(lines, row.Return, 10)
 		}
 		if server != nil {
-			line = append(append(line, `,"text":`...), quoted(server.words(row.Operation))...)
+			lines = append(append(lines, `,"text":`...), quoted(server.words(row.Operation))...)
 		}
-		if _, err := to.Write(append(line, "}\n"...)); err != nil {
-			return err
-		}
+		lines = append(lines, "}\n"...)
 	}
-	return nil
+	return lines
 }

@@ -17,6 +17,38 @@ const depthMax = 17
 // plain copies a value into the types of JSON. It refuses what JSON would change: different values must stay different.
 func plain(value any) (any, error) { return plainAt(reflect.ValueOf(value), 0) }
 
+// members are the members of a JSON object, each with a comma before it. They keep the first error.
+type members struct {
+	text []byte
+	err  error
+}
+
+func (m *members) add(name string, value any) {
+	m.text = append(appendString(append(m.text, ','), name), ':')
+	switch value := value.(type) {
+	case nil:
+		m.text = append(m.text, "null"...)
+	case int:
+		m.text = strconv.AppendInt(m.text, int64(value), 10)
+	case string:
+		m.text = appendString(m.text, value)
+	default:
+		copied, err := plainAt(reflect.ValueOf(value), 1)
+		if m.text = append(m.text, quoted(copied)...); m.err == nil {
+			m.err = err
+		}
+	}
+}
+
+func appendString(to []byte, text string) []byte {
+	for _, letter := range []byte(text) {
+		if letter < ' ' || letter > '~' || letter == '"' || letter == '\\' {
+			return append(to, quoted(unicodeOf(text))...)
+		}
+	}
+	return append(append(append(to, '"'), text...), '"')
+}
+
 func plainAt(value reflect.Value, depth int) (any, error) {
 	for hops := 0; value.Kind() == reflect.Pointer || value.Kind() == reflect.Interface; hops++ {
 		if value = value.Elem(); hops > depthMax {

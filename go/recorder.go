@@ -1,10 +1,12 @@
 package clio
 
 import (
-	"encoding/json"
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
+	"sort"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -23,7 +25,7 @@ type journal struct {
 type Call struct {
 	journal       *journal
 	client        any
-	input, output any
+	input, output any    // a Recorder's are members, as a string
 	status        string // empty until it is completed
 	call, done    int64
 	version       *int64
@@ -59,19 +61,19 @@ func (j *journal) invoke(call *Call, mistake error) *Call {
 	return call
 }
 
-// snapshot copies the calls, so that goroutines may go on while these are judged.
-func (j *journal) snapshot() ([]Call, error) {
+// each visits the calls while no goroutine can change them. It returns an error if they cannot be checked.
+func (j *journal) each(visit func(*Call)) error {
 	j.mutex.Lock()
 	defer j.mutex.Unlock()
-	calls, succeeded := make([]Call, len(j.calls)), false
-	for i, call := range j.calls {
-		calls[i] = *call
+	succeeded := false
+	for _, call := range j.calls {
+		visit(call)
 		succeeded = succeeded || call.status == "ok"
 	}
 	if j.mistake == nil && !succeeded {
-		return calls, fmt.Errorf("none of the %d recorded operations succeeded, so there is nothing to check", len(calls))
+		return fmt.Errorf("none of the %d recorded operations succeeded, so there is nothing to check", len(j.calls))
 	}
-	return calls, j.mistake
+	return j.mistake
 }
 
 // Ok records that the operation took effect.
@@ -148,46 +150,53 @@ var answerIn = map[string]string{
 // if it is nil. Pointers are dereferenced.
 func (r *Recorder) Invoke(client any, op string, key any, given ...any) *Call {
 	r.first.Do(func() { r.initial, _ = plain(r.Initial) }) // prepare reports a mistake
-	members, mistake := r.request(op, given)
-	members["process"], members["op"] = client, op
+	request := members{text: make([]byte, 0, 64)}
+	request.add("process", client)
+	request.add("op", op)
 	if key != nil {
-		members["key"] = key
+		request.add("key", key)
 	}
-	request, err := plain(members)
-	if mistake == nil {
-		mistake = err
-	}
+	mistake := r.addArguments(&request, op, given)
 	if mistake != nil {
 		mistake = fmt.Errorf("client %v's %s: %w", client, op, mistake)
 	}
 	outputOf := func(status string, answer []any) (any, error) { return r.answer(op, status, answer) }
-	return r.journal.invoke(&Call{client: client, input: request, outputOf: outputOf}, mistake)
+	return r.journal.invoke(&Call{client: client, input: string(request.text[1:]), outputOf: outputOf}, mistake)
 }
 
-func (r *Recorder) request(op string, given []any) (map[string]any, error) {
-	members := map[string]any{}
+func (r *Recorder) addArguments(request *members, op string, given []any) error {
 	if len(given) == 1 {
 		if args, named := given[0].(Args); named {
-			for name, value := range args {
-				if strings.Contains(" process op key call return status result txn ", " "+name+" ") {
-					return members, fmt.Errorf("the argument name %q is reserved", name)
-				}
-				members[name] = value
-			}
-			return members, nil
+			return args.addTo(request)
 		}
 	}
 	switch {
 	case len(given) > 2 || len(given) == 2 && op != "cas":
-		return members, fmt.Errorf("found %d arguments; expected one value, or Args", len(given))
+		return fmt.Errorf("found %d arguments; expected one value, or Args", len(given))
 	case len(given) > 0 && answerIn[op] == "value" && builtIn[r.Object]:
-		return members, errors.New("this operation takes no argument; pass its result to Ok")
+		return errors.New("this operation takes no argument; pass its result to Ok")
 	case len(given) == 2:
-		members["expected"], members["value"] = given[0], given[1]
+		request.add("expected", given[0])
+		request.add("value", given[1])
 	case len(given) == 1:
-		members["value"] = given[0]
+		request.add("value", given[0])
 	}
-	return members, nil
+	return request.err
+}
+
+func (a Args) addTo(request *members) error {
+	var names []string
+	for name := range a {
+		names = append(names, name)
+	}
+	sort.Strings(names)
+	for _, name := range names {
+		if strings.Contains(" process op key call return status result txn ", " "+name+" ") {
+			return fmt.Errorf("the argument name %q is reserved", name)
+		}
+		request.add(name, a[name])
+	}
+	return request.err
 }
 
 // answer returns the members that the completion adds to the operation's line.
@@ -204,7 +213,9 @@ func (r *Recorder) answer(op, status string, answer []any) (any, error) {
 	case len(answer) != 1:
 		return nil, fmt.Errorf("found %d results; expected one, such as Ok(nil) if there was no value", len(answer))
 	}
-	return plain(map[string]any{name: answer[0]})
+	result := members{text: make([]byte, 0, 32)}
+	result.add(name, answer[0])
+	return string(result.text), result.err
 }
 
 // Save writes the recorded history in Clio's native format, for `clio check FILE`.
@@ -213,15 +224,16 @@ func (r *Recorder) Save(to io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("clio: %w", err)
 	}
-	return in.write(to)
+	_, err = to.Write(in.lines)
+	return err
 }
 
 func (r *Recorder) prepare(string) (*input, error) {
-	calls, err := r.journal.snapshot()
-	if err != nil {
+	size := 0
+	if err := r.journal.each(func(call *Call) { size += call.lineBytes() }); err != nil {
 		return nil, err
 	}
-	in := &input{flags: []string{"--format=native"}}
+	in := &input{path: standardInput, flags: []string{"--format=native"}}
 	header := map[string]any{"clio": 1, "time_unit": "ns", "clock": map[string]any{"uncertainty": 0}}
 	if strings.ContainsAny(r.Object, "./") {
 		in.flags = append(in.flags, "--object="+r.Object)
@@ -235,42 +247,50 @@ func (r *Recorder) prepare(string) (*input, error) {
 	} else if initial != nil {
 		header["initial"] = initial
 	}
-	for i := 0; i < len(calls) && r.Object == "text"; i++ { // bytes that are escaped one append at a time would not add up
-		if text, _ := calls[i].line()["value"].(string); strings.Contains(text, escapes) {
-			return nil, errors.New("found a text that is not UTF-8; encode binary values first, for example in hex")
-		}
+	in.lines = append(quoted(header), '\n')
+	in.lines = append(make([]byte, 0, len(in.lines)+size), in.lines...)
+	if err := r.journal.each(func(call *Call) { in.lines = call.appendLine(in.lines) }); err != nil {
+		return nil, err
 	}
-	in.write = func(to io.Writer) error {
-		lines := json.NewEncoder(to)
-		lines.SetEscapeHTML(false)
-		err := lines.Encode(header)
-		for i := 0; i < len(calls) && err == nil; i++ {
-			err = lines.Encode(calls[i].line())
-		}
-		return err
+	if r.Object == "text" && hasBinaryValue(in.lines) { // bytes that are escaped one append at a time would not add up
+		return nil, errors.New("found a text that is not UTF-8; encode binary values first, for example in hex")
 	}
-	in.keep = in.write
+	in.keep = func() []byte { return in.lines }
 	return in, nil
 }
 
-func (c *Call) line() map[string]any {
-	line := map[string]any{"call": c.call, "return": nil}
-	for _, part := range []any{c.input, c.output} {
-		members, _ := part.(map[string]any)
-		for name, value := range members {
-			line[name] = value
+// hasBinaryValue ignores the header, the clients and the keys, which precede an operation's value.
+func hasBinaryValue(lines []byte) bool {
+	for _, line := range bytes.Split(lines, []byte("\n"))[1:] {
+		if _, value, _ := bytes.Cut(line, []byte(`,"value":`)); bytes.Contains(value, []byte(escapes)) {
+			return true
 		}
 	}
-	if c.status == "ok" || c.status == "fail" {
-		line["return"] = c.done
+	return false
+}
+
+// lineBytes estimates the length of the call's line.
+func (c *Call) lineBytes() int {
+	output, _ := c.output.(string)
+	return len(c.input.(string)) + len(output) + len(`{,"call":123456789012,"return":123456789012} `)
+}
+
+func (c *Call) appendLine(lines []byte) []byte {
+	output, _ := c.output.(string)
+	lines = append(append(append(lines, '{'), c.input.(string)...), output...)
+	lines = strconv.AppendInt(append(lines, `,"call":`...), c.call, 10)
+	if lines = append(lines, `,"return":`...); c.status == "ok" || c.status == "fail" {
+		lines = strconv.AppendInt(lines, c.done, 10)
+	} else {
+		lines = append(lines, "null"...)
 	}
 	if c.version != nil {
-		line["version"] = *c.version
+		lines = strconv.AppendInt(append(lines, `,"version":`...), *c.version, 10)
 	}
 	if c.status == "fail" {
-		line["status"] = c.status
+		lines = append(lines, `,"status":"fail"`...)
 	}
-	return line
+	return append(lines, "}\n"...)
 }
 
 // A ModelRecorder records inputs and outputs for a model that is written in Go. Its methods may be called from any goroutine.
@@ -298,8 +318,8 @@ func outputForModel(status string, output []any) (any, error) {
 }
 
 func (r *ModelRecorder) prepare(consistency string) (*input, error) {
-	calls, err := r.journal.snapshot()
-	if err != nil {
+	var calls []Call
+	if err := r.journal.each(func(call *Call) { calls = append(calls, *call) }); err != nil {
 		return nil, err
 	}
 	var operations []Operation

@@ -210,10 +210,10 @@ func TestAnotherProgramOfTheSameNameGivesNoVerdict(t *testing.T) {
 	expectFailure(t, staleRead(), "linearizable", "install Clio")
 }
 
-// The program here is a script that exits with 0, prints none of Clio's words and writes the given JSON.
+// The program here is a script that responds with status 0, prints none of Clio's words and writes the given JSON.
 func TestOnlyTheJSONLetsAHistoryPass(t *testing.T) {
 	script := filepath.Join(t.TempDir(), "clio")
-	text := "#!/bin/sh\nfor word; do case $word in --json-file=*) echo \"$ANSWER\" >\"${word#*=}\";; esac; done\n"
+	text := "#!/bin/sh\nprintf 'exit 0 %d 0\\n%s' ${#ANSWER} \"$ANSWER\"\nexec cat >/dev/null\n"
 	if err := os.WriteFile(script, []byte(text), 0o700); err != nil {
 		t.Fatal(err)
 	}

@@ -1,10 +1,9 @@
 package clio
 
 import (
-	"bufio"
+	"bytes"
 	"encoding/json"
 	"fmt"
-	"io"
 	"reflect"
 	"runtime/debug"
 	"strconv"
@@ -71,30 +70,16 @@ func described(describe func() string) (text string) {
 	return describe()
 }
 
-func (s *modelServer) serve(questions io.Reader, replies io.Writer) error {
-	var reply []byte
-	var numbers []int
-	lines := bufio.NewScanner(questions)
-	for lines.Scan() {
-		question, rest, more := strings.Cut(lines.Text(), " ")
-		for numbers = numbers[:0]; more; {
-			var word string
-			word, rest, more = strings.Cut(rest, " ")
-			number, err := strconv.Atoi(word)
-			if err != nil {
-				return fmt.Errorf("invalid request %q from the clio program: %w", lines.Text(), err)
-			}
-			numbers = append(numbers, number)
-		}
+func (s *modelServer) replyTo(line string) ([]byte, error) {
+	words := strings.Split(line, " ")
+	numbers := make([]int, len(words)-1)
+	for i, word := range words[1:] {
 		var err error
-		if reply, err = s.reply(reply[:0], question, numbers); err != nil {
-			return err
-		}
-		if _, err := replies.Write(append(reply, '\n')); err != nil {
-			return err
+		if numbers[i], err = strconv.Atoi(word); err != nil {
+			return nil, fmt.Errorf("invalid request %q from the clio program: %w", line, err)
 		}
 	}
-	return lines.Err()
+	return s.reply(make([]byte, 0, 8*len(numbers)), words[0], numbers)
 }
 
 func (s *modelServer) reply(reply []byte, question string, numbers []int) ([]byte, error) {
@@ -166,10 +151,11 @@ func shortened(text string) string {
 	return text[:head] + "..." + text[tail:]
 }
 
-func quoted(text string) []byte {
-	var line strings.Builder
+// quoted returns the JSON of a string, or of a result of plain.
+func quoted(value any) []byte {
+	var line bytes.Buffer
 	encoder := json.NewEncoder(&line)
 	encoder.SetEscapeHTML(false)
-	_ = encoder.Encode(text) // a string is always encoded
-	return []byte(strings.TrimSuffix(line.String(), "\n"))
+	_ = encoder.Encode(value) // these values are always encoded
+	return bytes.TrimSuffix(line.Bytes(), []byte("\n"))
 }

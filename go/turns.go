@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"strconv"
 	"syscall"
 	"time"
@@ -72,7 +71,7 @@ func (q questions) Read(into []byte) (int, error) {
 }
 
 // run runs the program, and once more if the search in this process is faster: the program then asks for its answer.
-func (s *modelServer) run(newCommand func() *exec.Cmd, timeout time.Duration) error {
+func (s *modelServer) run(arguments []string, history []byte, timeout time.Duration) (response, error) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	if s.ctx, s.timeout, s.deadline = ctx, timeout, time.Now().Add(timeout); timeout > 0 {
@@ -80,53 +79,22 @@ func (s *modelServer) run(newCommand func() *exec.Cmd, timeout time.Duration) er
 		defer s.timer.Stop()
 	}
 	if s.take(firstTurn(len(s.rows))); s.answer == Unknown {
-		if err := s.runOnce(newCommand()); err != errFound {
-			return err
+		if result, err := s.runOnce(arguments, history); err != errFound {
+			return result, err
 		}
 	}
 	s.extend()
-	return s.runOnce(newCommand())
+	return s.runOnce(arguments, history)
 }
 
-// runOnce answers the program until it ends. A failure of the model comes before the program's exit status.
-func (s *modelServer) runOnce(command *exec.Cmd) error {
-	theirReplies, replies, err := pipe(0)
-	if err != nil {
-		return err
-	}
-	defer replies.Close()
-	defer theirReplies.Close()
-	asked, theirQuestions, err := pipe(10 * time.Millisecond)
-	if err != nil {
-		return err
-	}
-	defer asked.Close()
-	if command.ExtraFiles = []*os.File{theirReplies, theirQuestions}; s.search != nil {
-		command.Env = append(os.Environ(), "CLIO_MODEL_SEARCHES=1")
-	}
-	err = command.Start()
-	theirQuestions.Close()
-	if err != nil {
-		return err
-	}
-	served := false
-	defer func() { // also if Step ends the goroutine, as t.Fatal does
-		if !served {
-			command.Process.Kill()
-			go command.Wait() // if a script has started the program, that ends only when it finds its pipes closed
-		}
-	}()
+// runOnce answers the program until its check ends. A failure of the model comes before the check's exit status.
+func (s *modelServer) runOnce(arguments []string, history []byte) (response, error) {
 	s.began = time.Now()
-	if err := s.serve(questions{&s.turns, asked}, replies); err != nil {
-		return err
+	result, err := runCheck(arguments, history, s)
+	for i := 0; i < len(s.traces) && err == nil; i++ {
+		err = s.checkUnchanged(s.traces[i])
 	}
-	for _, state := range s.traces {
-		if err := s.checkUnchanged(state); err != nil {
-			return err
-		}
-	}
-	served = true
-	return command.Wait()
+	return result, err
 }
 
 // found replies to the question `found`, which names so many operations and so many returns.

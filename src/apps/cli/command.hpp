@@ -17,6 +17,17 @@ class Command {
   [[nodiscard]] virtual ExitStatus run(Console& console) = 0;
 };
 
+/// A command that can run many times after one parse, because each run changes only a copy.
+template <class Parsed>
+class Repeatable final : public Command {
+ public:
+  explicit Repeatable(CLI::App& program) : parsed_(program) {}
+  [[nodiscard]] ExitStatus run(Console& console) override { return Parsed(parsed_).run(console); }
+
+ private:
+  Parsed parsed_;
+};
+
 /// Each adds its subcommand, with options, help and examples, to the program. The answer must outlive the parsing, for CLI11 writes into
 /// it.
 [[nodiscard]] std::unique_ptr<Command> add_check(CLI::App& program);

@@ -5,12 +5,15 @@
 #include <filesystem>
 #include <iostream>
 #include <new>
+#include <optional>
+#include <system_error>
 #include <utility>
 
 #include "adapters/process_memory.hpp"
 #include "base/text/shell_word.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/nearest.hpp"
+#include "src/apps/cli/check_worker.hpp"
 #include "src/apps/cli/explore/explore_command.hpp"
 #include "src/apps/cli/help/help.hpp"
 #include "src/apps/cli/options/known_words.hpp"
@@ -92,7 +95,11 @@ class Program {
     }
   }
 
+  [[nodiscard]] bool has_parsed(std::span<const std::string> arguments) const { return chosen_ != nullptr && std::ranges::equal(arguments, parsed_); }
+
+  /// A second call requires has_parsed(arguments), and a Repeatable command.
   ExitStatus run(std::span<const std::string> arguments, Console& console) {
+    if (chosen_ != nullptr) return chosen_->run(console);
     if (arguments.empty()) {
       console.err << short_help_text(app_);
       return ExitStatus::unusable;
@@ -110,6 +117,8 @@ class Program {
     for (const auto& [subcommand, command] : commands_) {
       if (!subcommand->parsed()) continue;
       refuse_empty_names(*subcommand);
+      parsed_.assign(arguments.begin(), arguments.end());
+      chosen_ = command.get();
       return command->run(console);
     }
     return ExitStatus::internal;
@@ -159,11 +168,12 @@ class Program {
   CLI::App app_;
   HelpLength help_length_ = HelpLength::complete;
   std::vector<std::pair<CLI::App*, std::unique_ptr<Command>>> commands_;
+  std::vector<std::string> parsed_;
+  Command* chosen_ = nullptr;
 };
 
-}  // namespace
-
-int run_program(std::span<const std::string> typed, Console& behind) {
+/// Reuses `program` if it has parsed the same arguments, because parsing takes longer than a small check.
+int run_command_line(std::span<const std::string> typed, Console& behind, std::optional<Program>& program) {
   const std::vector<std::string> words = with_help_as_option(typed);
   const std::span<const std::string> arguments = words;
   RawConsole raw{.out = behind.out, .err = behind.err};
@@ -175,7 +185,8 @@ int run_program(std::span<const std::string> typed, Console& behind) {
   if (!arguments.empty() && arguments.front() == "maelstrom") return run_maelstrom(arguments.subspan(1), console);
   ExitStatus outcome = ExitStatus::internal;
   try {
-    outcome = Program(arguments.empty() ? std::string_view() : arguments.front()).run(arguments, console);
+    if (!program || !program->has_parsed(arguments)) program.emplace(arguments.empty() ? std::string_view() : arguments.front());
+    outcome = program->run(arguments, console);
   } catch (const UsageError& error) {
     console.err << "clio: " << error.what() << "\n";
     outcome = ExitStatus::unusable;
@@ -196,6 +207,20 @@ int run_program(std::span<const std::string> typed, Console& behind) {
     outcome = worse(outcome, ExitStatus::unusable);
   }
   return exit_status(outcome);
+}
+
+}  // namespace
+
+int run_program(std::span<const std::string> typed, Console& behind) {
+  std::optional<Program> program;
+  if (typed.size() != 1 || typed.front() != "check-worker") return run_command_line(typed, behind, program);
+  try {
+    serve_checks([&](std::span<const std::string> arguments, Console& console) { return run_command_line(arguments, console, program); });
+    return exit_status(ExitStatus::holds);
+  } catch (const std::system_error& error) {
+    behind.err << "clio: " << error.what() << "\n";
+    return exit_status(ExitStatus::unusable);
+  }
 }
 
 }  // namespace clio

@@ -467,6 +467,6 @@ class CheckCommand final : public Command {
 
 }  // namespace
 
-std::unique_ptr<Command> add_check(CLI::App& program) { return std::make_unique<CheckCommand>(program); }
+std::unique_ptr<Command> add_check(CLI::App& program) { return std::make_unique<Repeatable<CheckCommand>>(program); }
 
 }  // namespace clio
