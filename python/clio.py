@@ -15,6 +15,7 @@ Requires Python 3.8 and only its standard library. check() also requires Clio it
 pip installs the program with this module.
 """
 
+import atexit
 import ctypes
 import errno
 import io
@@ -25,11 +26,13 @@ import shutil
 import signal
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 from concurrent.futures import Future
+from contextlib import suppress
 from decimal import Decimal
-from functools import partial
+from functools import lru_cache, partial
 from typing import Any, BinaryIO, Callable, Dict, Iterable, List, Mapping, NamedTuple, Optional, Sequence, Set, Tuple, Union, overload
 
 __all__ = ["Error", "Operation", "Recorder", "Verdict", "Verdicts", "check"]
@@ -135,7 +138,7 @@ class Recorder:
         began = time.monotonic_ns()
         self._clock = clock or (lambda: time.monotonic_ns() - began)
         self._operations = _OBJECTS.get(object, ())
-        self._program = os.getpid()
+        self._program = _pid
         self._lock = threading.Lock()  # guards everything below, and the order of lines
         self._invoked = 0
         self._in_flight: Set[str] = set()  # processes, by name as JSON
@@ -162,11 +165,12 @@ class Recorder:
         names = _GIVEN.get(op, ("value",))
         if len(given) != len(names):
             raise ValueError(f"{op} takes {len(names)} value{'' if len(names) == 1 else 's'}, not {len(given)}")
-        fields: Dict[str, Any] = {"process": _name(process), "op": op}
+        members = '"op":"' + op + '"'  # an f-string would print the name of a string enum
         if key is not None:
-            fields["key"] = _name(key)
-        fields.update(zip(names, map(_value, given)))
-        return self._invoke(process, op, fields)
+            members += f',"key":{_name_json(key)}'
+        if names:
+            members += f',"value":{_value_json(given[0])}' if len(names) == 1 else f',"expected":{_value_json(given[0])},"value":{_value_json(given[1])}'
+        return self._invoke(_name_json(process), op, members)
 
     def call(self, process: Name, op: str, key: Optional[Name] = None, **given: Json) -> Operation:
         """Like invoke(), for an object that ships with Clio or is defined by your own Lua script. Accepts any operation, with named arguments.
@@ -178,11 +182,11 @@ class Recorder:
             raise ValueError("this recorder is for a built-in object; use invoke() instead of call(), or create the recorder with another object")
         for name in given.keys() & {"invoke", "process", "op", "time", "status", "result", "txn"}:
             raise ValueError(f"the argument name {name!r} is reserved")
-        fields: Dict[str, Any] = {"process": _name(process), "op": op}
+        fields: Dict[str, Any] = {"op": op}
         if key is not None:
             fields["key"] = _name(key)
         fields.update((name, _value(value, objects=True)) for name, value in given.items())
-        return self._invoke(process, op, fields)
+        return self._invoke(_name_json(process), op, _json(fields)[1:-1])
 
     def scan(self, process: Name, start: Optional[Name] = None, end: Optional[Name] = None, *, prefix: Optional[str] = None,
              limit: Optional[int] = None, where: Json = None, descending: bool = False) -> Operation:
@@ -195,11 +199,9 @@ class Recorder:
             fields["where"] = _value(where)
         if descending:
             fields["descending"] = True
-        return self._invoke(process, "scan", {"process": _name(process), "op": "scan", **fields})
+        return self._invoke(_name_json(process), "scan", _json({"op": "scan", **fields})[1:-1])
 
-    def _invoke(self, process: Name, op: str, fields: Dict[str, Any]) -> Operation:
-        rest = _json(fields)[1:-1]
-        who = _json(process)
+    def _invoke(self, who: str, op: str, members: str) -> Operation:
         with self._lock:
             if who in self._in_flight:
                 raise RuntimeError(f"process {who} invoked an operation before its previous one was completed")
@@ -208,7 +210,7 @@ class Recorder:
             while now == self._completed.get(who):
                 now = self._clock()
             operation = Operation(self, self._invoked, who, op)
-            line = f'{{"invoke":{operation._id},{rest},"time":{now:d}}}\n'
+            line = f'{{"invoke":{operation._id},"process":{who},{members},"time":{now:d}}}\n'
             self._invoked += 1  # first: an interrupt between the two must not give an id twice
             self._in_flight.add(who)
             self._write(line)
@@ -239,22 +241,22 @@ class Recorder:
             raise ValueError(f"{operation._op} has {'no result' if name is None else 'one result'}, but ok() was given {len(answer)}")
         if name == "success" and not isinstance(answer[0], bool):
             raise TypeError(f"the result of {operation._op} must be True or False, not {answer[0]!r}")
-        fields: Dict[str, Any] = {} if name is None else {name: _value(answer[0], objects=not self._operations)}
+        members = '"status":"ok"' if name is None else f'"status":"ok","{name}":{_value_json(answer[0], not self._operations)}'
         if node is not None:
-            fields["node"] = _name(node)
+            members += f',"node":{_name_json(node)}'
         if version is not None:
             if not isinstance(version, int):
                 raise TypeError(f"a version must be an integer, not {version!r}")
-            fields["version"] = _value(version)
-        self._complete(operation, {"status": "ok", **fields})
+            members += f',"version":{_value_json(version)}'
+        self._complete(operation, members)
 
     def fail(self, operation: Operation) -> None:
         """Records that the operation did not take effect and never will. After a timeout or a broken connection, use unknown() instead."""
-        self._complete(operation, {"status": "fail"})
+        self._complete(operation, '"status":"fail"')
 
     def unknown(self, operation: Operation) -> None:
         """Records that the outcome is unknown: the operation may have taken effect, may take effect later, or may never do so."""
-        self._complete(operation, {"status": "unknown"})
+        self._complete(operation, '"status":"unknown"')
 
     def invoked(self) -> int:
         """Returns the number of operations invoked so far."""
@@ -272,10 +274,11 @@ class Recorder:
     def __exit__(self, *raised: object) -> None:
         self.close()
 
-    def _complete(self, operation: Operation, fields: Dict[str, Any]) -> None:
-        rest = _json({**fields, "final": True} if operation._final else fields)[1:-1]
+    def _complete(self, operation: Operation, members: str) -> None:
+        if operation._final:
+            members += ',"final":true'
         now = self._clock()  # before waiting for others: no later than need be
-        line = f'{{"complete":{operation._id},{rest},"time":{now:d}}}\n'
+        line = f'{{"complete":{operation._id},{members},"time":{now:d}}}\n'
         with self._lock:
             if operation._recorder is not self:
                 raise RuntimeError("cannot complete the operation: it is already completed, or belongs to another recorder")
@@ -286,7 +289,7 @@ class Recorder:
 
     def _write(self, line: str) -> None:
         """Writes a line. After a failed write, later lines are rejected: they would be read as part of the torn line, or follow a missing completion."""
-        if os.getpid() != self._program:
+        if _pid != self._program:
             raise RuntimeError("this recorder was created before a fork; a forked process needs its own recorder")
         if self._file.closed:
             raise ValueError("the recorder is closed")
@@ -301,10 +304,27 @@ class Recorder:
             raise
 
 
+_encode = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode
+
+
 def _json(value: Any) -> str:
-    text = json.dumps(value, ensure_ascii=False, allow_nan=False, separators=(",", ":"))
+    text = _encode(value)
     text.encode()  # a string that is not Unicode raises here, before anything has changed
     return text
+
+
+def _value_json(value: Json, objects: bool = False) -> str:
+    """The most common values bypass the general encoder, which takes longer than writing the line."""
+    if type(value) is int and -(2**63) <= value < 2**64:
+        return str(value)
+    if type(value) is str and value.isascii():
+        return _encode(value)
+    return "null" if value is None else _json(_value(value, objects=objects))
+
+
+@lru_cache(maxsize=4096, typed=True)
+def _name_json(name: Name) -> str:
+    return _value_json(name if type(name) in (int, str) else _name(name))
 
 
 def _name(name: Name) -> Name:
@@ -543,13 +563,22 @@ def _source(history: History, format: Optional[str], object: Optional[str] = Non
         if not path or b"\0" in path:
             raise Error(f"{history!r} is not a valid path")
         return _Source(b"./" + path if path.startswith(b"-") else path, b"", format, object)  # "-" is standard input, and a dash begins an option
+    return _Source(None, _json_lines(list(history)).encode(), format or "native", object)
+
+
+def _json_lines(operations: List[Mapping[str, Any]]) -> str:
+    encode = json.JSONEncoder(allow_nan=False, separators=(",", ":")).encode
+    with suppress(TypeError, ValueError):  # one call is three times as fast, but does not report the line of an error
+        pieces = encode(operations)[1:-1].split("},{")
+        if len(pieces) == len(operations) and set(map(type, operations)) == {dict}:  # so every split is between two operations
+            return "}\n{".join(pieces) + "\n"
     lines = []
-    for number, operation in enumerate(history, 1):
+    for number, operation in enumerate(operations, 1):
         try:
-            lines.append(json.dumps(operation, allow_nan=False) + "\n")
+            lines.append(encode(operation) + "\n")
         except (TypeError, ValueError) as error:
             raise Error(f"line {number}: {error}") from error
-    return _Source(None, "".join(lines).encode(), format or "native", object)
+    return "".join(lines)
 
 
 def _duration(duration: Optional[Duration]) -> Optional[str]:
@@ -653,25 +682,127 @@ def _judged_by_library(library: ctypes.CDLL, source: _Source, models: str, timeo
     return judged
 
 
+class _NoResponse(Error):
+    """The worker ended, or printed something other than a response."""
+
+
+class _Worker:
+    """A `clio check-worker` process, which runs one check after another (src/apps/cli/check_worker.cpp has the protocol).
+
+    Each concurrent check has its own worker. A worker exits when its standard input is closed, so it never outlives this process.
+    """
+
+    running: Set["_Worker"] = set()
+    idle: List["_Worker"] = []  # append() and pop() are atomic
+
+    def __init__(self, inherited: object) -> None:
+        self.inherited = inherited
+        self._program = _program()
+        self._stderr = tempfile.TemporaryFile(buffering=0)  # the files have no buffers, whose locks a fork could leave locked
+        self._process = subprocess.Popen([self._program, "check-worker"], bufsize=0, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=self._stderr)
+        assert self._process.stdin and self._process.stdout
+        self._requests, self._responses = self._process.stdin, self._process.stdout
+        self.running.add(self)
+
+    def check(self, arguments: List[bytes], stdin: bytes) -> Tuple[int, bytes, bytes]:
+        """Returns the exit status, output and errors of `clio check`. The worker is then idle. Any exception, such as Ctrl-C, stops it."""
+        try:
+            response = self._exchange(b"".join(argument + b"\0" for argument in arguments), stdin)
+        except BaseException:
+            self.stop()
+            raise
+        self.idle.append(self)
+        return response
+
+    def _exchange(self, arguments: bytes, stdin: bytes) -> Tuple[int, bytes, bytes]:
+        try:
+            rest = memoryview(b"%d %d\n%b%b" % (len(arguments), len(stdin), arguments, stdin))
+            while rest:
+                rest = rest[self._requests.write(rest):]
+            header = self._responses.readline(64)
+            status, output_bytes, error_bytes = map(int, header[len(b"exit "):].split())
+            return status, self._read(output_bytes), self._read(error_bytes)
+        except (BrokenPipeError, EOFError, ValueError):
+            self._process.kill()
+            status = self._process.wait()
+            self._stderr.seek(0)
+            said = self._stderr.read().decode(errors="replace")
+            raise _NoResponse(f"{self._program} gave no verdict: it has crashed, or it is not Clio, or it is older than this module "
+                              f"(status {status})\n{said}".strip()) from None
+
+    def _read(self, size: int) -> bytes:
+        text = bytearray()
+        while len(text) < size:
+            block = self._responses.read(min(size - len(text), 1 << 16))
+            if not block:
+                raise EOFError
+            text += block
+        return bytes(text)
+
+    def has_exited(self) -> bool:
+        return self._process.poll() is not None
+
+    def close(self) -> None:
+        self.running.discard(self)
+        for file in (self._requests, self._responses, self._stderr):
+            file.close()
+
+    def stop(self) -> None:
+        self.close()
+        self._process.kill()
+        self._process.wait()
+
+
+def _stop_idle_workers() -> None:
+    while _Worker.idle:
+        _Worker.idle.pop().stop()
+
+
+def _after_fork() -> None:
+    """The recorders and workers of the parent are not for its child."""
+    global _pid
+    _pid = os.getpid()
+    _Worker.idle.clear()
+    for worker in list(_Worker.running):
+        worker.close()
+        worker.has_exited()  # it is not a child of this process, so subprocess forgets it without a warning
+
+
+_pid = os.getpid()  # saves a system call for each recorded line
+atexit.register(_stop_idle_workers)
+if hasattr(os, "register_at_fork"):  # the recorder also works on Windows
+    os.register_at_fork(after_in_child=_after_fork)
+
+
+def _run_check(arguments: List[bytes], stdin: bytes) -> Tuple[int, bytes, bytes]:
+    """Reuses a worker if it has the current environment and working directory, which a test may change between two checks."""
+    if any(b"\0" in argument for argument in arguments):
+        raise ValueError("embedded null byte")
+    directory = os.stat(".")
+    inherited = (os.getpid(), directory.st_dev, directory.st_ino, dict(os.environ))
+    with suppress(IndexError, _NoResponse):  # no worker is idle, or Ctrl-C has ended it
+        worker = _Worker.idle.pop()
+        if worker.inherited == inherited and not worker.has_exited():
+            return worker.check(arguments, stdin)
+        worker.stop()
+    return _Worker(inherited).check(arguments, stdin)
+
+
 def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str, str]], timeout: Optional[float], memory: Optional[int]) -> Dict[str, Any]:
-    program = _program()
     options = {"--model": models, "--object": source.object, "--format": source.format, "--columns": columns and json.dumps(columns), "--timeout": timeout, "--memory": memory,
                "--staleness": source.staleness, "--settled-after": source.settled_after}
-    command = [program, "check", "--json", *(f"{option}={value}" for option, value in options.items() if value)]
-    command += ["--version-order"] if source.version_order else []
-    command += ["--allow-untested"] if source.allow_untested else []
-    run = subprocess.run([*command, "--", source.path or "-"], input=source.text, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-    try:
-        judged: List[Dict[str, Any]] = [json.loads(line) for line in run.stdout.splitlines()]
-    except ValueError:
-        raise Error(f"{program} did not print JSON; is it Clio?") from None
+    arguments = ["--json", *(f"{option}={value}" for option, value in options.items() if value)]
+    arguments += ["--version-order"] if source.version_order else []
+    arguments += ["--allow-untested"] if source.allow_untested else []
+    status, stdout, stderr = _run_check([*map(os.fsencode, arguments), b"--", source.path or b"-"], source.text)
+    judged: List[Dict[str, Any]] = [json.loads(line) for line in stdout.splitlines()]
     if source.path is not None and os.path.isdir(source.path) and [each["history"] for each in judged] != [os.fsdecode(source.path)]:
         raise Error(source.place + "found a directory; expected a file")
     if not judged:
-        said = run.stderr.decode(errors="replace").strip().split("\n")[0]
+        said = stderr.decode(errors="replace").strip().split("\n")[0]
         for prefix in ("clio: ", "--object: "):
             said = said[len(prefix):] if said.startswith(prefix) else said
-        raise Error(said or f"{program} exited with status {run.returncode}")
+        raise Error(said or f"clio check exited with status {status}")
     return judged[0]
 
 

@@ -4,6 +4,7 @@
 """
 
 import argparse
+import concurrent.futures
 import errno
 import importlib.util
 import json
@@ -325,6 +326,10 @@ class JudgingTest(ClioTest):
             (write, read) = clio.check(recorder.path, "linearizable").operations
             self.assertEqual((write["op"], write["value"], read["op"], read["value"], read["node"]), ("write", 1, "read", None, "n2"))
 
+    def test_a_value_may_look_like_the_end_of_an_operation(self):
+        history = [{**operation, "value": "},{"} for operation in STALE]
+        self.assertEqual(self.answers(history, ["linearizable"])[0][1], "satisfied")
+
     def test_operations_have_the_fields_that_convert_gives(self):
         folder = ROOT / "tests" / "conformance" / "formats"
         histories = sorted((folder / "recording").rglob("*.rec")) + sorted((folder / "native").rglob("*.jsonl"))
@@ -486,6 +491,71 @@ class JudgingTest(ClioTest):
     def test_without_the_library_and_the_program_it_says_what_is_missing(self):
         with mock.patch.dict(os.environ, CLIO="", PATH="/nowhere"), self.assertRaisesRegex(self.ways["program"].Error, "neither the library libclio.so.0 nor the program clio"):
             self.ways["program"].check(STALE, "linearizable")
+
+
+class WorkerTest(ClioTest):
+    """The process that serves the checks if there is no library."""
+
+    def setUp(self):
+        super().setUp()
+        self.clio = module()
+        self.clio._library = lambda: None
+        self.addCleanup(self.clio._stop_idle_workers)
+
+    def check_both_answers(self):
+        self.assertEqual(self.clio.check(STALE, "linearizable").answer, "violated")
+        self.assertEqual(self.clio.check([STALE[0], {**STALE[1], "value": 1}], "linearizable").answer, "satisfied")
+
+    def only_worker(self):
+        (worker,) = self.clio._Worker.running
+        return worker._process
+
+    def test_one_process_serves_many_checks_and_survives_bad_ones(self):
+        self.check_both_answers()
+        first = self.only_worker()
+        self.assertRaises(self.clio.Error, self.clio.check, STALE, "linear")
+        self.assertRaises(self.clio.Error, self.clio.check, "nowhere.jsonl")
+        self.check_both_answers()
+        self.assertIs(self.only_worker(), first)
+
+    def test_a_worker_that_has_died_is_replaced(self):
+        for number in (signal.SIGINT, signal.SIGKILL):
+            self.check_both_answers()
+            self.only_worker().send_signal(number)
+        self.check_both_answers()
+
+    def test_threads_get_their_own_answers(self):
+        with concurrent.futures.ThreadPoolExecutor(4) as threads:
+            list(threads.map(lambda _: self.check_both_answers(), range(40)))
+
+    def test_a_forked_process_has_its_own_worker(self):
+        self.check_both_answers()
+        first = self.only_worker()
+        child = os.fork()
+        if child == 0:
+            try:
+                self.check_both_answers()
+                os._exit(0 if self.only_worker().pid != first.pid else 1)
+            finally:
+                os._exit(1)
+        self.assertEqual(os.waitpid(child, 0)[1], 0)
+        self.check_both_answers()
+        self.assertIs(self.only_worker(), first)
+
+    def test_a_busy_worker_ends_when_its_requests_are_closed(self):
+        never_written = self.folder / "history.jsonl"
+        os.mkfifo(never_written)
+        arguments = b"--\0%b\0" % os.fsencode(never_written)
+        with subprocess.Popen([OPTIONS.clio, "check-worker"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0) as worker:
+            worker.stdin.write(b"%d 0\n%b" % (len(arguments), arguments))
+            with open(never_written, "wb"):  # returns once the check has opened its history
+                worker.stdin.close()
+                self.assertEqual(worker.stdout.read(), b"")
+
+    def test_another_program_gives_no_verdict(self):
+        for program in ("true", "echo"):
+            with mock.patch.dict(os.environ, CLIO=program), self.assertRaisesRegex(self.clio.Error, "it is not Clio"):
+                self.clio.check(STALE, "linearizable")
 
 
 class ExampleTest(ClioTest):
