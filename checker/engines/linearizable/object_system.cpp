@@ -54,15 +54,19 @@ void ObjectSystem<kWords>::enter(std::uint32_t layer, Config& config) {
 
 /// (b): of items that ask the same and are under the same duty, the one that settles first.
 template <std::size_t kWords>
-bool ObjectSystem<kWords>::first_of_alike(const Config& config, std::uint32_t slot) const {
-  const ObjectProblem::Item& item = problem_.items[item_at_[slot]];
-  bool first = true;
-  changing_.minus(config.used).each([&](std::uint32_t other) {
-    const ObjectProblem::Item& rival = problem_.items[item_at_[other]];
-    if (rival.alike != item.alike || config.needs.has(other) != config.needs.has(slot)) return;
-    if (rival.settled < item.settled || (rival.settled == item.settled && other < slot)) first = false;
+typename ObjectSystem<kWords>::Slots ObjectSystem<kWords>::firsts_of_alike(const Config& config) {
+  firsts_.clear();
+  changing_.minus(config.used).each([&](std::uint32_t slot) {
+    const ObjectProblem::Item& item = problem_.items[item_at_[slot]];
+    const auto rival = std::find_if(firsts_.begin(), firsts_.end(), [&](std::uint32_t other) {
+      return problem_.items[item_at_[other]].alike == item.alike && config.needs.has(other) == config.needs.has(slot);
+    });
+    if (rival == firsts_.end()) firsts_.push_back(slot);
+    else if (item.settled < problem_.items[item_at_[*rival]].settled) *rival = slot;
   });
-  return first;
+  Slots firsts{};
+  for (const std::uint32_t slot : firsts_) firsts.insert(slot);
+  return firsts;
 }
 
 /// (c): of a counter that only rises.
@@ -114,8 +118,8 @@ std::uint32_t ObjectSystem<kWords>::successors_from(std::uint32_t length, std::u
       Config from = closure_.at(i);
       look_around(from);
       if (!observes && take(from, slot, next)) leave(next);
-      changing_.minus(from.used).each([&](std::uint32_t other) {
-        if (other == slot || !first_of_alike(from, other) || !take(from, other, next)) return;
+      firsts_of_alike(from).each([&](std::uint32_t other) {
+        if (other == slot || !take(from, other, next)) return;
         if (!observes && next.needs.has(slot)) look(next, slot);
         if (from.needs.has(slot) && !next.needs.has(slot)) leave(next);
         if (!observes || next.needs.has(slot)) closure_.add(*this, next);

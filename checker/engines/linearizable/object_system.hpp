@@ -45,7 +45,7 @@ class ObjectSystem {
   void enter(std::uint32_t layer, Config& config);
   void look(Config& config, std::uint32_t slot);
   void look_around(Config& config);
-  [[nodiscard]] bool first_of_alike(const Config& config, std::uint32_t slot) const;
+  [[nodiscard]] Slots firsts_of_alike(const Config& config);
   [[nodiscard]] bool passed_a_read(const Config& config) const;
   [[nodiscard]] bool take(const Config& from, std::uint32_t slot, Config& to);
 
@@ -59,6 +59,7 @@ class ObjectSystem {
   Trace trace_;
   std::uint32_t layer_ = 0, arrived_ = 0;
   std::vector<std::uint32_t> item_at_;  // by slot
+  std::vector<std::uint32_t> firsts_;   // scratch space of firsts_of_alike()
   Slots open_, changing_;
   Closure<Config> closure_;
 };

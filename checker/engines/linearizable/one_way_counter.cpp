@@ -70,7 +70,7 @@ class OneWayCounter {
   }
 
  private:
-  static constexpr std::size_t kBytesOfVector = 48, kDeltasMax = 256, kStepsMin = 1 << 21, kStepsOfGap = 4096;
+  static constexpr std::size_t kBytesOfVector = 48, kDeltasMax = 256, kStepsMin = 1 << 21, kStepsOfGap = 4096, kAttemptsOfDraw = 16;
 
   struct Add {
     OpId op{};
@@ -221,16 +221,27 @@ class OneWayCounter {
   /// delta, how many it takes, and how many are left. False if the sum is not reached.
   bool draw(const Gap& gap, Sum sum, const State& state, const auto& take) const {
     const Time horizon = std::min(gap.closes, state.next < adds_.size() ? adds_[state.next].end : kNever);
-    for (std::size_t i = 0; i < reserve_.size() && sum > 0; ++i) {
+    std::size_t attempts = kAttemptsOfDraw;
+    return draw_from(0, sum, used_[state.used], horizon, attempts, take);
+  }
+
+  /// Uses the deltas from the place `first` on. If the largest leave a remainder, as 5 does of 8 = 4 + 4, it backtracks.
+  bool draw_from(std::size_t first, Sum sum, std::span<const std::uint32_t> used, Time horizon, std::size_t& attempts,
+                 const auto& take) const {
+    if (sum == 0) return true;
+    for (std::size_t i = first; i < reserve_.size() && attempts > 0; ++i) {
       const Reserve& of = reserve_[i];
       if (of.delta > sum) continue;
-      const auto first = of.adds.begin() + used_[state.used][i];
-      const auto available = std::partition_point(first, of.adds.end(), [&](OpId op) { return history_.call(op) <= horizon; }) - first;
-      const auto count = static_cast<std::uint32_t>(std::min<Sum>(available, sum / of.delta));
-      take(i, count, static_cast<double>(available - count));
-      sum -= of.delta * count;
+      const auto unused = of.adds.begin() + used[i];
+      const auto available = std::partition_point(unused, of.adds.end(), [&](OpId op) { return history_.call(op) <= horizon; }) - unused;
+      for (auto count = static_cast<std::uint32_t>(std::min<Sum>(available, sum / of.delta)); count > 0 && attempts > 0; --count) {
+        if (!draw_from(i + 1, sum - of.delta * count, used, horizon, attempts, take)) continue;
+        take(i, count, static_cast<double>(available - count));
+        return true;
+      }
     }
-    return sum == 0;
+    if (attempts > 0) --attempts;
+    return false;
   }
 
   [[nodiscard]] std::vector<OpId> witness() const {

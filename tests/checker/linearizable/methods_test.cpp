@@ -9,6 +9,7 @@
 
 #include "checker/engines/linearizable/explore.hpp"
 #include "checker/engines/linearizable/object_system.hpp"
+#include "checker/engines/linearizable/reductions.hpp"
 #include "checker/support/name_list.hpp"
 #include "tests/checker/linearizable/rows.hpp"
 #include "tests/support/histories.hpp"
@@ -16,6 +17,21 @@
 
 namespace clio::test {
 namespace {
+
+TEST(OneWayCounter, LeavesOutALargeTimedOutAddThatDoesNotFit) {
+  HistoryBuilder builder(Header{.object = Object::counter});
+  builder.set_timed(true);
+  const KeyId key = builder.key(0);
+  int process = 0;
+  for (const int delta : {5, 4, 4}) {
+    builder.add(
+        {.kind = Kind::add, .status = Status::unknown, .process = builder.process(process++), .key = key, .value = builder.value(delta)});
+  }
+  builder.add({.process = builder.process(process), .key = key, .value = builder.value(8), .call = 1, .response = 2});
+  const History history = std::move(builder).build().value();
+  Budget budget(Limits{});
+  EXPECT_TRUE(linearizable::one_way_counter(BaseRelations(history), key, budget).has_value());
+}
 
 TEST(Methods, AreThoseOfTheTableInTheReadme) {
   std::ifstream page(source_dir() + "/checker/engines/README.md");
