@@ -42,7 +42,7 @@ mutant(NAME orders_let_writers_of_a_place_meet TESTS clio_transactional_tests FI
   FIND "if (begun_[place] != kNoTxnNode && visit" REPLACE "if (false && visit"
   CAUGHT_BY "${orders}")
 mutant(NAME orders_forget_real_time TESTS clio_transactional_tests FILE ${folder}/orders.cpp
-  FIND "if (first != n && settled_[first]" REPLACE "if (false && settled_[first]"
+  FIND "if (!done(earlier) && visit" REPLACE "if (false && visit"
   CAUGHT_BY "${orders}")
 mutant(NAME orders_forget_versions TESTS clio_transactional_tests FILE ${folder}/orders.cpp
   FIND "  list_versions();

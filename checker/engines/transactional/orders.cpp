@@ -28,6 +28,7 @@
 #include <set>
 #include <utility>
 
+#include "checker/engines/linearizable/time_order.hpp"
 #include "checker/engines/reservation.hpp"
 #include "checker/engines/transactional/order_choices.hpp"
 #include "checker/engines/transactional/theory.hpp"
@@ -44,7 +45,7 @@ Ruling spent() { return {.spent = true, .reason = {}, .conflicts = {}, .order = 
 class Orders {
  public:
   Orders(const Transactions& transactions, const Model& model, Budget& budget);
-  static std::size_t bytes(const Transactions& t, const Model& model) { return 48 * t.size() * (model.sees == Visibility::arbitrated_before ? 1 : 2) + 16 * std::size_t{t.read_count()} + 8 * t.place_count() * 3; }
+  static std::size_t bytes(const Transactions& t, const Model& model) { return (model.needs_times ? 32 * t.size() : 0) + 48 * t.size() * (model.sees == Visibility::arbitrated_before ? 1 : 2) + 16 * std::size_t{t.read_count()} + 8 * t.place_count() * 3; }
 
   Ruling run();
 
@@ -107,13 +108,15 @@ class Orders {
   [[nodiscard]] bool guarded_at(Point point) const { return exclusive_ ? reads_at(point) : writes_at(point); }
   [[nodiscard]] Who who_of(Point point) const { return who_[node_of(point)]; }
   [[nodiscard]] bool done(Point point) const { return point < next_[who_of(point)]; }
-  [[nodiscard]] bool in_time() const { return !settled_.empty(); }
+  /// Whether settled_[i] precedes the node in real time.
+  [[nodiscard]] bool returned_before(std::size_t i, Node node) const { return i < settled_.size() && settled_[i].at < t_.history().call(t_.op(node)); }
 
   template <class Visit>
   void each_obstacle(Point point, Visit visit);
   [[nodiscard]] bool go_on(Who who, bool picked);
   void execute(Point point);
   void wait(Who who, const Wait& for_what);
+  void await_turn(Who who);
   void consider_anew(Who who);
   void undo_to(std::size_t place);
   [[nodiscard]] std::vector<Link> circle_through(Who start);
@@ -135,7 +138,8 @@ class Orders {
   std::vector<Who> who_;                     // by node
   std::vector<Point> next_, end_;            // by who
   std::vector<Time> rank_, late_;            // by node: when it is likely to come; by who: by how much later its reads have shown it to be
-  std::vector<Time> settled_;                // by node, where real time counts
+  std::vector<linearizable::AtTime> settled_;  // where real time counts: the nodes of the sessions by their return
+  std::size_t first_unsettled_ = 0;          // all of settled_ before this one are in the order
   std::vector<std::uint32_t> writes_begin_;  // by node: its writes, numbered through all nodes
   std::vector<std::uint32_t> readers_begin_; // by write, then by place: of initial values
   std::vector<Node> readers_;
@@ -188,7 +192,12 @@ Orders::Orders(const Transactions& transactions, const Model& model, Budget& bud
   for (std::uint32_t s = 0; sessions_ && s < t_.session_count(); ++s) add(t_.begin(s), t_.end(s));
   for (Node n = sessions_ ? t_.first_side() : 0; n < t_.size(); ++n) add(n, n + 1);
   if (model.extends == Base::causal_and_real_time) {
-    for (Node n = 0; n < t_.size(); ++n) settled_.push_back(t_.accesses().relations().settled(t_.op(n)));
+    for (std::size_t i = 0; i < t_.arrival_count(); ++i) {
+      const Node n = t_.arrival(i);
+      if (n < t_.first_side() && !t_.accesses().optional(t_.txn(n))) settled_.push_back({t_.accesses().relations().settled(t_.op(n)), n});
+    }
+    std::vector<linearizable::AtTime> scratch;
+    linearizable::sort_by_time(settled_, scratch);
   }
   list_versions();
   list_readers();
@@ -262,9 +271,10 @@ void Orders::each_obstacle(Point point, Visit visit) {
     for (const auto& [place, source] : t_.reads(n)) {
       if (source < kUndecided && !done(write_point(source)) && visit(Wait{write_point(source), Because::reads, place})) return;
     }
-    for (std::uint32_t s = 0; in_time() && s < t_.session_count(); ++s) {
-      const Node first = next_[s] == end_[s] ? n : node_of(next_[s]);
-      if (first != n && settled_[first] < t_.history().call(t_.op(n)) && visit(Wait{write_point(first)})) return;
+    while (first_unsettled_ < settled_.size() && done(write_point(settled_[first_unsettled_].what))) ++first_unsettled_;
+    for (std::size_t i = first_unsettled_; i < first_unsettled_ + kNear && returned_before(i, n); ++i) {
+      const Point earlier = write_point(settled_[i].what);
+      if (!done(earlier) && visit(Wait{earlier})) return;
     }
   }
   if (guarded_at(point)) {
@@ -298,7 +308,7 @@ void Orders::execute(Point point) {
   const Who who = who_[n];
   order_.push_back(point);
   next_[who] = point + 1;
-  if (reads_at(point) && t_.guessed_times().empty()) {  // a guessed order allows for late sessions already
+  if (reads_at(point) && settled_.empty() && t_.guessed_times().empty()) {  // real time rules out late sessions, and a guessed order allows for them already
     for (const Transactions::Read& read : t_.reads(n)) {
       if (read.source < kUndecided) late_[who] = std::max(late_[who], rank_[read.source] + late_[who_[read.source]] - rank_[n]);
     }
@@ -323,6 +333,12 @@ void Orders::consider_anew(Who who) {
   eager_.push_back(who);
 }
 
+void Orders::await_turn(Who who) {
+  state_[who] = State::queued;
+  turns_.push_back({rank_[node_of(next_[who])] + late_[who], next_[who]});
+  std::push_heap(turns_.begin(), turns_.end(), std::greater<>{});
+}
+
 void Orders::wait(Who who, const Wait& for_what) {
   state_[who] = State::waiting;
   wait_[who] = for_what;
@@ -335,9 +351,7 @@ bool Orders::go_on(Who who, bool picked) {
   while (next_[who] != end_[who]) {
     const Point point = next_[who];
     if (!picked && guarded_at(point) && t_.writes_any(node_of(point))) {
-      state_[who] = State::queued;
-      turns_.push_back({rank_[node_of(point)] + late_[who], point});
-      std::push_heap(turns_.begin(), turns_.end(), std::greater<>{});
+      await_turn(who);
       return true;
     }
     Wait for_what;
@@ -431,6 +445,7 @@ void Orders::undo_to(std::size_t place) {
       for (const Place written : places) begun_[written] = writes_at(point) ? n : kNoTxnNode;
     }
     for (const Transactions::Read& read : reads_at(point) ? t_.reads(n) : std::span<const Transactions::Read>()) held_[read.place].next_reader = readers_begin_[held_[read.place].readers];
+    while (first_unsettled_ > 0 && !returned_before(first_unsettled_ - 1, n)) --first_unsettled_;
     next_[who_[n]] = point;
     consider_anew(who_[n]);
   }
@@ -442,7 +457,11 @@ void Orders::undo_to(std::size_t place) {
 }
 
 Ruling Orders::run() {
-  for (Who who = static_cast<Who>(next_.size()); who-- > 0;) eager_.push_back(who);
+  for (Who who = static_cast<Who>(next_.size()); who-- > 0;) {
+    // A session that starts late would otherwise wait for each earlier transaction in turn.
+    if (next_[who] != end_[who] && returned_before(0, node_of(next_[who]))) await_turn(who);
+    else eager_.push_back(who);
+  }
   bool possible = true;
   while (possible && (!eager_.empty() || !turns_.empty())) {
     if (budget_.spent()) return spent();
