@@ -12,7 +12,7 @@ endif()
 clio_tiered_library(clio_checker SOURCES ${clio_checker_sources}
   HOT "asynchronous/(changed_histories|sweep)" "along_times/(beam|moves)" sequential/key_clusters
       "engines/(merged_order|specification_search|state_set)"
-      "causal/(arbitration_order|causal_past|events|process_order|replicas|session_guarantees|sources)"
+      "causal/(arbitration_order|causal_past|events|many_sessions|process_order|replicas|seen|session_guarantees|sources)"
       "linearizable/(chains|eager|insertion|lifo_search|object_search|object_system|own_order_of_[a-z]+|register_[a-z]+|time_order|zones)"
       "transactional/(causal_past|list_accesses|order_graph|orders|read_atomic|read_committed|register_accesses)"
       "transactional/(session_guarantees|transactional|transactions|version_spans)" "versions/(indexed_writes|interleaving|stale_pair|sweep)"

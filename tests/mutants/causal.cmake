@@ -116,3 +116,11 @@ mutant(NAME causal_never_reorders_arrivals TESTS clio_causal_tests FILE ${folder
 mutant(NAME causal_retries_with_the_same_sources TESTS clio_causal_tests FILE ${folder}/lazy_store.cpp
   FIND "return retrying() && roll(8) == 0;" REPLACE "return false;"
   CAUGHT_BY "CausalGuess.DecidesMost*")
+
+# Many short sessions.
+mutant(NAME causal_believes_a_violation_in_a_small_window TESTS clio_causal_tests FILE ${folder}/many_sessions.cpp
+  FIND "return conflict_in_window(session, lowest);" REPLACE "return conflict_in_window(session, *highest);"
+  CAUGHT_BY "SessionBySession.*")
+mutant(NAME causal_shares_a_clock_entry_too_early TESTS clio_causal_tests FILE ${folder}/past_queries.hpp COMPILE ${folder}/many_sessions.cpp
+  FIND "owners.empty() || owners.top().first >= first" REPLACE "owners.empty()"
+  CAUGHT_BY "SessionBySession.*")

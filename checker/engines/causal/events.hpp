@@ -35,6 +35,7 @@ class Events {
   }
 
   [[nodiscard]] const BaseRelations& relations() const { return *relations_; }
+  [[nodiscard]] const History& history() const { return relations_->history(); }
   [[nodiscard]] std::size_t size() const { return op_.size(); }
   [[nodiscard]] std::size_t key_count() const { return key_count_; }
   // The operations in the order of the file, those without effect included.
@@ -96,6 +97,7 @@ class Events {
   /// The reads of an event are first_read(e) up to first_read(e + 1).
   [[nodiscard]] std::uint32_t first_read(Event e) const { return e; }
   [[nodiscard]] std::uint32_t read_key(std::uint32_t read) const { return key(read); }
+  [[nodiscard]] Event read_source(std::uint32_t read) const { return source(read); }
   [[nodiscard]] OpId read_op(std::uint32_t read) const { return op(read); }
 
   /// How many events read from each event.
@@ -122,7 +124,7 @@ class Events {
   std::vector<std::uint32_t> key_;
   std::vector<Event> source_, event_of_, before_side_;
   std::vector<std::uint32_t> session_;  ///< by event, and
-  std::vector<Event> arrival_;          ///< events in the order of the file: of a part only
+  std::vector<Event> arrival_;          ///< events in the order of their numbers: of a part only
 };
 
 }  // namespace clio::causal

@@ -1,247 +1,131 @@
 // The causal family where sessions are many and short.
 //
-// The other theories take a clock a session, or a pass over everything for each process: with one session a request that is the square of
-// the history. But a process's order depends on what the process has seen alone: what is outside of that, put behind it, disturbs no read.
-// So each session is judged on its own past (seen.hpp), renumbered.
+// The other theories need a clock entry for each session, or a pass over the history for each process. If clients get a new process number
+// after each timeout or request, that is quadratic. The methods here start from one order of all events that is close to the order of the
+// calls (event_order.hpp). Causal-convergent and weak-causal repair that order (order_repair.hpp).
 //
-// Most sessions need not even that. The past of a session's only read is its own writes, and what its source has seen: of other writes of
-// the key only the last own one comes into question, and it may come before the source unless the source is an earlier own one.
+// The other models need an order for each process. The common order serves a process that has no stale read in it. Any other process is
+// judged on a window: its causal past from some position on, the *floor* (seen.hpp). The events below the floor keep the common order and
+// come first, and the events outside of the past come last. A read whose source is below the floor becomes a read of the initial value.
+//   - If no stale read missed a write below the floor, an order of the window extends to an order of everything.
+//   - A constraint that points backward in the common order ends at a source that a later write of its key follows. If all such sources are
+//     in the window, then so is every cycle, and a window without an order is a violation.
+// The window starts at the first of these floors, and doubles until it has an order or reaches the second one.
 //
-// For the row agreed by everyone the reads of a session tell which writes come before which sources. A write that a read has in its past is
-// named once: the next read of the key names that read's source, which stands behind it.
-//
-// Tested by tests/checker/causal/many_sessions_test.cpp, against the other theories.
+// Cost: O(events * sessions that are alive together). Tested by tests/checker/causal/many_sessions_test.cpp, against the other theories.
 
 #include "checker/engines/causal/many_sessions.hpp"
 
 #include <algorithm>
 
-#include "checker/engines/causal/conflict_edges.hpp"
+#include "checker/engines/causal/order_repair.hpp"
 #include "checker/engines/causal/past_cone.hpp"
 #include "checker/engines/causal/process_order.hpp"
 #include "checker/engines/causal/seen.hpp"
 #include "checker/engines/causal/write_order.hpp"
-#include "checker/engines/reservation.hpp"
 #include "checker/support/assert.hpp"
+#include "checker/support/sort_and_unique.hpp"
 
 namespace clio::causal {
 namespace {
 
-constexpr std::size_t kSeenMax = 64;  // times the events, in all; then a clock a session is no dearer
 constexpr std::size_t kConflictsMax = 64;
 
-bool is_decided(const Events& events, Event e) { return events.reads(e) && events.source(e) != kUndecided; }
-
-/// The last write of the read's key before it in its session, or kNoEvent.
-Event own_write_before(const Events& events, Event read) {
-  for (Event e = events.past_end(read); e-- > events.begin(events.session_of(read));) {
-    if (events.writes(e) && events.key(e) == events.key(read)) return e;
-  }
-  return kNoEvent;
-}
-
-/// The only read of a session whose source is decided; kNoEvent: there is none, `several`: there are more.
-Event only_read(const Events& events, std::uint32_t session, bool& several) {
-  Event read = kNoEvent;
-  several = false;
-  for (Event e = events.begin(session); e < events.end(session) && !several; ++e) {
-    if (!is_decided(events, e)) continue;
-    several = read != kNoEvent;
-    read = e;
-  }
-  return read;
-}
-
-std::vector<OpId> sorted(std::vector<OpId> operations) {
-  std::sort(operations.begin(), operations.end());
-  operations.erase(std::unique(operations.begin(), operations.end()), operations.end());
-  return operations;
-}
-
 /// Weak-causal and causal-convergent.
-class PastBySession {
+class PastByRepair {
  public:
-  PastBySession(const Events& events, const Model& model, Budget& budget, Wanted wanted)
-      : events_(events),
-        model_(model),
-        budget_(budget),
-        conflicts_max_(wanted == Wanted::first ? 1 : kConflictsMax),
-        reservation_(budget),
-        seen_(events),
-        by_key_(events.key_count()) {}
+  PastByRepair(const Events& events, Budget& budget, Wanted wanted)
+      : events_(events), budget_(budget), conflicts_max_(wanted == Wanted::first ? 1 : kConflictsMax), repair_(events, budget) {}
 
-  std::optional<Ruling> ruling() {
-    {
-      const std::vector<ConflictEdge> none;
-      ArbitrationOrder base(events_, none);
-      if (!base.exists()) return Ruling{.conflicts = {sorted(base.cycle())}};
+  std::optional<Ruling> ruling(Agreement agreed_by) {
+    switch (agreed_by == Agreement::everyone ? repair_.run() : repair_.round()) {
+      case Repair::too_costly: return std::nullopt;
+      case Repair::spent: return Ruling{.spent = true};
+      case Repair::refuted: add_refutation(); break;
+      case Repair::broken_edges: add_overwritten_sources(); break;
+      case Repair::witness:
+        if (agreed_by == Agreement::everyone) add_witness();
+        break;
     }
-    for (std::uint32_t s = 0; s < events_.session_count(); ++s) {
-      if (budget_.spent()) return Ruling{.spent = true};
-      if (!look_at(s)) return std::nullopt;
-    }
-    for (Event side = events_.first_side(); side < events_.size(); ++side) {
-      if (is_decided(events_, side) && !look_at_side(side)) return std::nullopt;
-    }
-    if (!ruling_.conflicts.empty()) return std::move(ruling_);
-    const Reservation reservation(budget_, ArbitrationOrder::bytes(events_, edges_));
-    if (budget_.spent_now()) return Ruling{.spent = true};
-    ArbitrationOrder order(events_, edges_);
-    if (order.exists()) {
-      if (model_.agreed_by == Agreement::everyone) ruling_.order = order.writes();
-      return std::move(ruling_);
-    }
-    if (model_.agreed_by != Agreement::everyone) return read_by_read();
-    do ruling_.conflicts.push_back(sorted(order.cycle()));
-    while (ruling_.conflicts.size() < conflicts_max_ && !budget_.spent_now() && order.find_another());
     return std::move(ruling_);
   }
 
  private:
-  /// What the session knows of a key.
-  struct Known {
-    std::vector<Event> fresh;      ///< writes seen since the last read of the key
-    Event any = kNoEvent;          ///< some write that was seen
-    Event last_source = kNoEvent;  ///< of the last read
-  };
-
-  void add_edge(Event earlier, Event read) {
-    if (earlier == events_.source(read) || earlier == read) return;
-    if (edges_.size() == edges_.capacity()) reservation_.set(2 * (edges_.size() + 1) * sizeof(ConflictEdge));
-    edges_.push_back({earlier, read});
-  }
-  void miss(Event write, Event read) {
-    if (ruling_.conflicts.size() >= conflicts_max_) return;
-    std::vector<OpId> operations{events_.op(write), events_.op(read)};
-    PastCone past(events_, read);
-    CLIO_ASSERT(past.reach(write));
-    past.add_path(write, operations);
-    ruling_.conflicts.push_back(sorted(std::move(operations)));
+  void add_witness() {
+    for (const Event e : repair_.order().order()) {
+      if (events_.writes(e)) ruling_.order.push_back(events_.op(e));
+    }
   }
 
-  /// The edges that the session's reads make. False: it has seen too much.
-  bool look_at(std::uint32_t session) {
-    bool several = false;
-    const Event read = only_read(events_, session, several);
-    if (read == kNoEvent) return true;
-    if (!several) {
-      const Event own = own_write_before(events_, read);
-      if (own == kNoEvent) return true;
-      events_.has_source(read) ? add_edge(own, read) : miss(own, read);
-      return true;
+  void add_refutation() {
+    const std::vector<ConflictEdge>& edges = repair_.edges();
+    for (const ConflictEdge& edge : edges) {
+      if (!events_.has_source(edge.read)) add_conflict(edge);
     }
-    forget();
-    for (Event e = events_.begin(session); e < events_.end(session); ++e) {
-      if (events_.has_source(e) && !see(events_.source(e))) return false;
-      if (is_decided(events_, e)) take_read(e);
-      if (!see(e)) return false;
-    }
-    return true;
+    if (!ruling_.conflicts.empty()) return;
+    const Reservation reservation(budget_, ArbitrationOrder::bytes(events_, edges));
+    ArbitrationOrder order(events_, edges);
+    do {
+      ruling_.conflicts.push_back(order.cycle());
+      sort_and_unique(ruling_.conflicts.back());
+    } while (!edges.empty() && wants_more() && order.find_another());
   }
 
-  /// An unknown cas that took effect: what it has seen is nobody else's.
-  bool look_at_side(Event side) {
-    forget();
-    const Event before = events_.before_side(side);
-    if ((before != kNoEvent && !see(before)) || (events_.has_source(side) && !see(events_.source(side)))) return false;
-    take_read(side);
-    return true;
+  /// Weak-causal fails only if the source of a read is in the past of a write that the read has seen.
+  void add_overwritten_sources() {
+    const EventOrder<Events>& order = repair_.order();
+    std::vector<PastQuery> queries;
+    for (std::uint32_t i = 0; i < repair_.edges().size(); ++i) {
+      const ConflictEdge& edge = repair_.edges()[i];
+      queries.push_back({order.position(edge.earlier), i, {&order.position(events_.source(edge.read)), 1}});
+    }
+    std::stable_sort(queries.begin(), queries.end(), [](const PastQuery& a, const PastQuery& b) { return a.position < b.position; });
+    const bool answered = PastQueries(order, queries).answer(budget_, [&](std::uint32_t i, Event) { add_conflict(repair_.edges()[i]); });
+    ruling_.spent = !answered && ruling_.conflicts.empty();
   }
 
-  void take_read(Event read) {
-    Known& known = by_key_[events_.key(read)];
-    if (!events_.has_source(read)) {
-      if (known.any != kNoEvent) miss(known.any, read);
-      return;
-    }
-    for (const Event write : known.fresh) add_edge(write, read);
-    if (known.last_source != kNoEvent) add_edge(known.last_source, read);
-    known.fresh.clear();
-    known.last_source = events_.source(read);
-    touched_.push_back(events_.key(read));
+  /// Precondition: the read's source is the initial value, or is in the past of the edge's write.
+  void add_conflict(const ConflictEdge& edge) {
+    if (!ruling_.conflicts.empty() && !wants_more()) return;
+    std::vector<OpId>& operations = ruling_.conflicts.emplace_back();
+    const auto add_path = [&](Event from, Event to) {
+      PastCone past(events_, to);
+      CLIO_ASSERT(past.reach(from));
+      past.add_path(from, operations);
+      operations.push_back(events_.op(to));
+    };
+    add_path(edge.earlier, edge.read);
+    if (events_.has_source(edge.read)) add_path(events_.source(edge.read), edge.earlier);
+    sort_and_unique(operations);
   }
 
-  /// Adds an event with its past to what the session has seen.
-  bool see(Event e) {
-    const std::size_t before = seen_.size(), left = kSeenMax * events_.size() - work_;
-    if (!seen_.add(e, Seen::kWhole, before + left)) return false;
-    work_ += seen_.size() - before;
-    for (; listed_ < seen_.stretches().size(); ++listed_) {
-      for (Event at = seen_.stretches()[listed_].from; at < seen_.stretches()[listed_].to; ++at) {
-        if (!events_.writes(at)) continue;
-        Known& known = by_key_[events_.key(at)];
-        known.fresh.push_back(at);
-        known.any = at;
-        touched_.push_back(events_.key(at));
-      }
-    }
-    return true;
-  }
-  void forget() {
-    seen_.forget();
-    listed_ = 0;
-    for (const std::uint32_t key : touched_) {
-      by_key_[key].fresh.clear();
-      by_key_[key].any = by_key_[key].last_source = kNoEvent;
-    }
-    touched_.clear();
-  }
-
-  /// Weak-causal, where no order serves all: perhaps one serves each.
-  std::optional<Ruling> read_by_read() {
-    for (std::uint32_t s = 0; s < events_.session_count(); ++s) {
-      if (events_.end(s) - events_.begin(s) < 2) continue;  // it sees what its source sees
-      seen_.forget();
-      if (!seen_.add(events_.end(s) - 1, Seen::kWhole, kSeenMax * events_.size() - work_)) return std::nullopt;
-      work_ += seen_.size();
-      std::uint32_t session = s;
-      Ruling part = judge_causal_past(seen_.events(session), model_, budget_, Wanted::first);
-      if (part.spent) return part;
-      for (std::vector<OpId>& conflict : part.conflicts) ruling_.conflicts.push_back(std::move(conflict));
-      if (ruling_.conflicts.size() >= conflicts_max_) break;
-    }
-    return std::move(ruling_);
-  }
+  [[nodiscard]] bool wants_more() const { return ruling_.conflicts.size() < conflicts_max_ && !budget_.spent_now(); }
 
   const Events& events_;
-  const Model& model_;
   Budget& budget_;
   std::size_t conflicts_max_;
-  Reservation reservation_;  // for the edges
-  Seen seen_;
-  std::size_t listed_ = 0;  // of its stretches
-  std::size_t work_ = 0;    // events seen by all sessions so far
-  std::vector<Known> by_key_;
-  std::vector<std::uint32_t> touched_;  // keys
-  std::vector<ConflictEdge> edges_;
+  OrderRepair<Events> repair_;
   Ruling ruling_;
 };
 
 /// Causal, pram and the session guarantees: an order for each session.
 class OrderBySession {
  public:
-  OrderBySession(const Events& events, const Model& model, Budget& budget, Wanted wanted)
-      : events_(events), model_(model), budget_(budget), wanted_(wanted), seen_(events) {}
+  OrderBySession(const Events& events, const Model& model, Budget& budget)
+      : events_(events), model_(model), budget_(budget), order_(events), acyclic_(order_.sort()), seen_(order_) {}
 
-  std::optional<Ruling> ruling() {
-    if (is_causal()) {
-      const std::vector<ConflictEdge> none;
-      if (!ArbitrationOrder(events_, none).exists()) return std::nullopt;
-    }
+  std::optional<Ruling> ruling(Wanted wanted) {
+    if (is_causal() && !acyclic_) return std::nullopt;
+    // An event of a window costs about three times as much as an event of a pass over the whole history.
+    const std::size_t work_max = events_.size() * std::max(events_.session_count(), kManySessions) / 4;
     Ruling ruling;
-    std::size_t work = 0;
     for (std::uint32_t s = 0; s < events_.session_count(); ++s) {
-      if (budget_.spent()) return Ruling{.spent = true};
-      if (is_settled(s)) continue;
-      seen_.forget();
-      if (!seen_.add(events_.end(s) - 1, depth(), kSeenMax * events_.size() - work)) return std::nullopt;
-      work += seen_.size();
-      bool spent = false;
-      std::vector<OpId> conflict = judge(s, spent);
-      if (spent) return Ruling{.spent = true};
+      if (work_ > work_max) return std::nullopt;
+      std::vector<OpId> conflict = conflict_of(s);
+      if (budget_.spent() && conflict.empty()) return ruling.conflicts.empty() ? Ruling{.spent = true} : ruling;
       if (conflict.empty()) continue;
       ruling.conflicts.push_back(std::move(conflict));
-      if (wanted_ == Wanted::first) break;
+      if (wanted == Wanted::first) break;
     }
     return ruling;
   }
@@ -255,48 +139,76 @@ class OrderBySession {
     return model_.sees == Visibility::read_then_session_then_read ? 2 : 1;
   }
 
-  /// Whether nothing speaks against the session's only read.
-  [[nodiscard]] bool is_settled(std::uint32_t session) const {
-    bool several = false;
-    const Event read = only_read(events_, session, several);
-    if (read == kNoEvent) return true;
-    if (several || model_.sees == Visibility::read_then_session_then_read) return false;
-    if (!is_process_order() && model_.sees != Visibility::session) return true;  // it has read nothing before
-    const Event own = own_write_before(events_, read), source = events_.source(read);
-    const bool foreign = events_.has_source(read) && (events_.is_side(source) || events_.session_of(source) != session);
-    return foreign || own == source || (own == kNoEvent && source == kFromInitial);  // not a later write of its own
+  void each_read(std::uint32_t session, auto visit) const {
+    for (Event e = events_.begin(session); e < events_.end(session); ++e) events_.each_read(e, visit);
   }
 
-  /// Operations that alone leave the session without an order, or nothing.
-  std::vector<OpId> judge(std::uint32_t session, bool& spent) {
-    std::uint32_t number = session;
-    const Events part = seen_.events(number);
-    if (!is_process_order()) {
-      const SessionWrites<Events> writes(part);
-      WriteOrder<Events> order(writes, model_.sees);
-      const auto end = order.run(number, budget_);
-      spent = end == WriteOrder<Events>::End::spent;
-      return end == WriteOrder<Events>::End::impossible ? order.why() : std::vector<OpId>();
+  /// The first write that a read of the session missed, if there is one. Without a common order, the window must be the whole past.
+  [[nodiscard]] std::optional<Position> highest_floor(std::uint32_t session) const {
+    std::optional<Position> floor;
+    each_read(session, [&](Event read, Event source) {
+      if (!acyclic_) {
+        floor = 0;
+      } else if (const auto missed = order_.missed_writes(read, source); !missed.empty()) {
+        floor = std::min(floor.value_or(missed.front()), missed.front());
+      }
+    });
+    return floor;
+  }
+
+  /// The first source of the session that another write follows before the session ends. For the initial value, that write.
+  [[nodiscard]] Position lowest_floor(std::uint32_t session, Position top) const {
+    Position floor = top;
+    each_read(session, [&](Event read, Event source) {
+      const std::span<const Position> later = order_.later_writes(read, source);
+      if (!later.empty() && later.front() <= top) floor = std::min(floor, source == kFromInitial ? later.front() : order_.position(source));
+    });
+    return floor;
+  }
+
+  /// Operations that alone leave the session without an order. Empty if there is an order, or if the budget ended.
+  std::vector<OpId> conflict_of(std::uint32_t session) {
+    const std::optional<Position> highest = highest_floor(session);
+    if (!highest) return {};
+    if (!acyclic_) return conflict_in_window(session, 0);
+    const Position top = order_.position(events_.end(session) - 1), lowest = lowest_floor(session, top);
+    // The margin usually covers a source that is concurrent with the write that its read missed.
+    for (std::size_t size = std::size_t{top - *highest} * 9 / 8; size < top - lowest; size *= 2) {
+      if (conflict_in_window(session, static_cast<Position>(top - size)).empty()) return {};
     }
-    const Ground ground = is_causal() ? Ground::causal : Ground::session;
-    const OrderStart start(part, ground);
-    const ProcessOrder::End end = ProcessOrder(part, start).run(number, budget_);
-    spent = end == ProcessOrder::End::spent;
-    return end == ProcessOrder::End::impossible ? why_no_order(events_, ground, session, budget_) : std::vector<OpId>();
+    return conflict_in_window(session, lowest);
+  }
+
+  std::vector<OpId> conflict_in_window(std::uint32_t session, Position floor) {
+    const Events window = seen_.window(session, depth(), floor);
+    work_ += window.size();
+    if (is_process_order()) {
+      const Ground ground = is_causal() ? Ground::causal : Ground::session;
+      const OrderStart start(window, ground);
+      const bool impossible = ProcessOrder(window, start).run(session, budget_) == ProcessOrder::End::impossible;
+      return impossible ? why_no_order(window, ground, session, budget_) : std::vector<OpId>();
+    }
+    const SessionWrites<Events> writes(window);
+    WriteOrder<Events> order(writes, model_.sees);
+    return order.run(session, budget_) == WriteOrder<Events>::End::impossible ? order.why() : std::vector<OpId>();
   }
 
   const Events& events_;
   const Model& model_;
   Budget& budget_;
-  Wanted wanted_;
+  EventOrder<Events> order_;
+  bool acyclic_;
   Seen seen_;
+  std::size_t work_ = 0;  // events of all windows so far
 };
 
 }  // namespace
 
 std::optional<Ruling> judge_session_by_session(const Events& events, const Model& model, Budget& budget, Wanted wanted) {
-  if (model.sees == Visibility::causal) return PastBySession(events, model, budget, wanted).ruling();
-  return OrderBySession(events, model, budget, wanted).ruling();
+  const Reservation reservation(budget, OrderRepair<Events>::bytes(events));
+  if (budget.spent_now()) return Ruling{.spent = true};
+  if (model.sees == Visibility::causal) return PastByRepair(events, budget, wanted).ruling(model.agreed_by);
+  return OrderBySession(events, model, budget).ruling(wanted);
 }
 
 }  // namespace clio::causal

@@ -58,6 +58,17 @@ class OrderConflict {
     }
   }
 
+  const std::vector<Event>& writes_of(std::uint32_t key) {
+    if (writes_.empty()) {
+      writes_.resize(events_.key_count());
+      for (std::size_t i = 0; i < events_.arrival_count(); ++i) {
+        const Event e = events_.arrival(i);
+        if (e != kNoEvent && events_.writes(e)) writes_[events_.key(e)].push_back(e);
+      }
+    }
+    return writes_[key];
+  }
+
   void keep(Event e) { operations_.push_back(events_.op(e)); }
 
   /// To be explained: `earlier` precedes the read of the process, as things stood when the read was (or would have been) placed.
@@ -76,13 +87,12 @@ class OrderConflict {
   }
 
   /// A write of the read's key that is left, session order and reads-from willing one that they show to be in its past.
-  [[nodiscard]] Event any_left(Event read) const {
+  [[nodiscard]] Event any_left(Event read) {
     PastCone past(events_, read, readers_);
     past.reach_all();
     Event found = kNoEvent;
-    for (const OpId op : events_.relations().on_key(id_at<KeyId>(events_.key(read)))) {
-      const Event e = events_.event_of(op);
-      if (e == kNoEvent || e == read || !events_.writes(e) || order_.taken_at(e) != ProcessOrder::kLeft) continue;
+    for (const Event e : writes_of(events_.key(read))) {
+      if (e == read || order_.taken_at(e) != ProcessOrder::kLeft) continue;
       if (past.known(e)) return e;
       found = e;
     }
@@ -161,12 +171,11 @@ class OrderConflict {
   }
 
   /// Tells the cone what the source of a placed read is the top of.
-  bool add_top(PastCone& past, Event read) const {
+  bool add_top(PastCone& past, Event read) {
     const Event top = events_.source(read);
     bool grew = false;
-    for (const OpId op : events_.relations().on_key(id_at<KeyId>(events_.key(read)))) {
-      const Event e = events_.event_of(op);
-      if (e == kNoEvent || !events_.writes(e) || e == top || e == read || order_.taken_at(e) <= order_.taken_at(read) || past.known(e)) continue;
+    for (const Event e : writes_of(events_.key(read))) {
+      if (e == top || e == read || order_.taken_at(e) <= order_.taken_at(read) || past.known(e)) continue;
       past.add_step(e, top);
       grew = true;
     }
@@ -189,6 +198,7 @@ class OrderConflict {
   std::uint32_t process_, readers_;
   Budget& budget_;
   std::vector<Event> placed_;
+  std::vector<std::vector<Event>> writes_;  // by key; listed when first needed
   std::vector<OpId> operations_;
   std::set<std::pair<Event, Event>> asked_;
   std::vector<std::pair<Event, Event>> open_;

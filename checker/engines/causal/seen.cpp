@@ -8,101 +8,110 @@
 
 namespace clio::causal {
 
-Seen::Seen(const Events& events)
-    : events_(&events), end_(events.session_count(), kNothing), side_number_(events.size() - events.first_side(), kNothing) {}
+Seen::Seen(const EventOrder<Events>& order)
+    : order_(&order), events_(&order.events()), lanes_(order.lane_count()), key_number_(events_->key_count(), kNothing) {}
 
-void Seen::forget() {
-  for (const std::uint32_t session : sessions_) end_[session] = kNothing;
-  for (const Event side : sides_) side_number_[side - events_->first_side()] = kNothing;
-  sessions_.clear();
-  sides_.clear();
+Events Seen::window(std::uint32_t& session, std::uint32_t depth, Position floor) {
+  floor_ = floor;
+  collect(events_->end(session) - 1, depth);
+  Events window;
+  window.relations_ = &events_->relations();
+  number_lanes(window);
+  copy_events(window);
+  session = lanes_[session].session;
+  for (const std::uint32_t lane : opened_) lanes_[lane] = {};
+  opened_.clear();
+  return window;
+}
+
+void Seen::collect(Event top, std::uint32_t depth) {
   stretches_.clear();
-  explored_ = size_ = 0;
+  enter(top, 0);
+  for (std::size_t i = 0; i < stretches_.size() && stretches_[i].depth < depth; ++i) {
+    const Stretch stretch = stretches_[i];
+    for (Event e = stretch.from; e < stretch.to; ++e) {
+      if (events_->has_source(e)) enter(events_->source(e), stretch.depth + 1);
+    }
+  }
 }
 
+/// Adds an event and what precedes it in its session.
 void Seen::enter(Event e, std::uint32_t depth) {
-  const Events& ev = *events_;
-  const std::uint32_t session = ev.session_of(e);
-  if (end_[session] == kNothing) {  // events() numbers the session of every event, also of a side event with nothing before it
-    end_[session] = ev.begin(session);
-    sessions_.push_back(session);
-  }
-  if (ev.is_side(e)) {
-    std::uint32_t& number = side_number_[e - ev.first_side()];
-    if (number != kNothing) return;
-    number = 0;
-    sides_.push_back(e);
-    stretches_.push_back({e, e + 1, depth});
-    ++size_;
-    if (ev.before_side(e) == kNoEvent) return;
-    e = ev.before_side(e);
-  }
-  if (e < end_[session]) return;
-  stretches_.push_back({end_[session], e + 1, depth});
-  size_ += e + 1 - end_[session];
-  end_[session] = e + 1;
+  if (order_->position(e) < floor_) return;
+  const std::uint32_t number = order_->lane(e);
+  const bool side = events_->is_side(e);
+  Lane& lane = open(number, side ? e : events_->begin(number), e);
+  if (e < lane.to) return;
+  stretches_.push_back({lane.to, e + 1, depth});
+  lane.to = e + 1;
+  if (!side) return;
+  const std::uint32_t session = events_->session_of(e);
+  open(session, events_->begin(session), events_->end(session));  // a side event needs its session, even if that stays empty
+  if (events_->before_side(e) != kNoEvent) enter(events_->before_side(e), depth);
 }
 
-bool Seen::add(Event e, std::uint32_t depth, std::size_t most) {
-  enter(e, 0);
-  for (; explored_ < stretches_.size() && size_ <= most; ++explored_) {
-    const Stretch stretch = stretches_[explored_];
-    if (stretch.depth == depth) continue;
-    for (Event at = stretch.from; at < stretch.to; ++at) {
-      if (events_->has_source(at)) enter(events_->source(at), stretch.depth + 1);
+/// A lane that is new to the window starts at the first event of [begin, end) that is not below the floor, or else at `end`.
+Seen::Lane& Seen::open(std::uint32_t lane, Event begin, Event end) {
+  if (lanes_[lane].from == kNothing) {
+    const std::span<const Position> positions(&order_->position(0) + begin, end - begin);
+    const auto below = std::lower_bound(positions.begin(), positions.end(), floor_) - positions.begin();
+    lanes_[lane].from = lanes_[lane].to = begin + static_cast<Event>(below);
+    opened_.push_back(lane);
+  }
+  return lanes_[lane];
+}
+
+void Seen::number_lanes(Events& window) {
+  std::sort(opened_.begin(), opened_.end());  // sessions come before side events
+  Event size = 0, first_side = 0;
+  for (const std::uint32_t number : opened_) {
+    Lane& lane = lanes_[number];
+    lane.first_number = size;
+    size += lane.to - lane.from;
+    if (number < events_->session_count()) {
+      lane.session = static_cast<std::uint32_t>(window.begin_.size());
+      window.begin_.push_back(lane.first_number);
+      first_side = size;
+    } else {
+      const Event before = events_->before_side(lane.from);
+      lane.session = lanes_[events_->session_of(lane.from)].session;
+      window.before_side_.push_back(before == kNoEvent ? kNoEvent : number_of(before));
     }
   }
-  return size_ <= most;
+  window.begin_.push_back(first_side);
+  window.op_.resize(size);
+  window.key_.resize(size);
+  window.source_.resize(size);
+  window.session_.resize(size);
+  window.arrival_.resize(size);
+  std::iota(window.arrival_.begin(), window.arrival_.end(), Event{0});
 }
 
-Events Seen::events(std::uint32_t& session) {
-  const Events& ev = *events_;
-  if (key_number_.empty()) key_number_.resize(ev.key_count());
-  std::sort(sessions_.begin(), sessions_.end());
-  std::sort(sides_.begin(), sides_.end());
-  Events part;
-  part.relations_ = &ev.relations();
-  std::vector<Event> all;
-  all.reserve(size_);
+void Seen::copy_events(Events& window) {
+  const Events& events = *events_;
   std::vector<std::uint32_t> keys;
-  for (const std::uint32_t s : sessions_) {
-    if (s == session) session = static_cast<std::uint32_t>(part.begin_.size());
-    part.begin_.push_back(static_cast<Event>(all.size()));
-    for (Event e = ev.begin(s); e < end_[s]; ++e) all.push_back(e);
-  }
-  part.begin_.push_back(static_cast<Event>(all.size()));
-  const auto local_session = [&](std::uint32_t s) {
-    return static_cast<std::uint32_t>(std::lower_bound(sessions_.begin(), sessions_.end(), s) - sessions_.begin());
-  };
-  const auto number_of = [&](Event e) -> Event {  // kNoEvent: it is not seen
-    if (ev.is_side(e)) {
-      const std::uint32_t number = side_number_[e - ev.first_side()];
-      return number == kNothing ? kNoEvent : part.begin_.back() + number;
+  for (const std::uint32_t number : opened_) {
+    const Lane lane = lanes_[number];
+    for (Event e = lane.from, copy = lane.first_number; e < lane.to; ++e, ++copy) {
+      std::uint32_t& key = key_number_[events.key(e)];
+      if (key == kNothing) {
+        key = static_cast<std::uint32_t>(keys.size());
+        keys.push_back(events.key(e));
+      }
+      window.op_[copy] = events.op(e);
+      window.key_[copy] = key | (events.writes(e) ? Events::kWrites : 0U);
+      window.source_[copy] = events.has_source(e) ? std::min(number_of(events.source(e)), kFromInitial) : events.source(e);
+      window.session_[copy] = lane.session;
     }
-    const std::uint32_t s = ev.session_of(e);
-    return end_[s] == kNothing || e >= end_[s] ? kNoEvent : part.begin_[local_session(s)] + (e - ev.begin(s));
-  };
-  for (const Event side : sides_) {
-    side_number_[side - ev.first_side()] = static_cast<std::uint32_t>(all.size()) - part.begin_.back();
-    part.before_side_.push_back(ev.before_side(side) == kNoEvent ? kNoEvent : number_of(ev.before_side(side)));
-    all.push_back(side);
   }
-  for (const Event e : all) keys.push_back(ev.key(e));
-  std::sort(keys.begin(), keys.end());
-  keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
-  for (std::size_t k = 0; k < keys.size(); ++k) key_number_[keys[k]] = static_cast<std::uint32_t>(k);
-  part.key_count_ = keys.size();
-  for (const Event e : all) {
-    const Event source = ev.has_source(e) ? number_of(ev.source(e)) : ev.source(e);
-    part.op_.push_back(ev.op(e));
-    part.key_.push_back(key_number_[ev.key(e)] | (ev.writes(e) ? Events::kWrites : 0u));
-    part.source_.push_back(ev.has_source(e) && source == kNoEvent ? kUndecided : source);
-    part.session_.push_back(local_session(ev.session_of(e)));
-  }
-  part.arrival_.resize(all.size());
-  std::iota(part.arrival_.begin(), part.arrival_.end(), Event{0});
-  std::sort(part.arrival_.begin(), part.arrival_.end(), [&](Event a, Event b) { return part.op_[a] < part.op_[b]; });
-  return part;
+  window.key_count_ = keys.size();
+  for (const std::uint32_t key : keys) key_number_[key] = kNothing;
+}
+
+/// The event's number in the window, or kNoEvent, which is above kFromInitial.
+Event Seen::number_of(Event e) const {
+  const Lane& lane = lanes_[order_->lane(e)];
+  return e - lane.from < lane.to - lane.from ? lane.first_number + (e - lane.from) : kNoEvent;
 }
 
 }  // namespace clio::causal

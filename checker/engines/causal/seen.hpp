@@ -1,56 +1,57 @@
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <limits>
 #include <vector>
 
+#include "checker/engines/causal/event_order.hpp"
 #include "checker/engines/causal/events.hpp"
 
 namespace clio::causal {
 
-/// Collects the causal past of an event, for histories in which that past is small. The cost depends on the number of events found, not on
-/// the size of the history. Lifetime: borrows `events`.
-///
-///     Seen seen(events);
-///     if (seen.add(read, Seen::kWhole, 1000)) use(seen.stretches());
+/// Cuts windows out of the causal past of sessions. The cost depends on the size of the window, not on the size of the history.
+/// Lifetime: borrows `order`.
 class Seen {
  public:
   static constexpr std::uint32_t kWhole = std::numeric_limits<std::uint32_t>::max();
 
-  explicit Seen(const Events& events);
+  explicit Seen(const EventOrder<Events>& order);
 
-  void forget();
-  /// Adds an event and its causal past: the earlier events of its session, the writes that those events read, and so on. It follows at most
-  /// `depth` reads-from edges in a row. Returns false, leaving the past incomplete, if it has collected more than `most` events.
-  bool add(Event e, std::uint32_t depth, std::size_t most);
-
-  /// A part of the causal past: either consecutive events of one session, or a single *side event* (a write of unknown outcome; see
-  /// events.hpp). stretches() lists the parts in the order in which they were found.
-  struct Stretch {
-    Event from, to;
-    std::uint32_t depth;
-  };
-  [[nodiscard]] const std::vector<Stretch>& stretches() const { return stretches_; }
-  [[nodiscard]] std::size_t size() const { return size_; }
-
-  /// Returns the collected events as a separate, smaller Events object. Sessions and keys are renumbered, and `session` is updated to
-  /// match. A read whose source was not collected gets the source kUndecided. Precondition: some events of `session` were collected.
-  [[nodiscard]] Events events(std::uint32_t& session);
+  /// Returns the events of the session, the writes that they read, the earlier events of those writes' sessions, and so on. It follows at
+  /// most `depth` reads-from edges in a row, and omits the events whose position is below `floor`. A read whose source is omitted reads the
+  /// initial value. Sessions and keys are renumbered, and `session` is updated to match.
+  /// Precondition: the session's last event is not below `floor`. The order needs to be sorted only if `floor` is not 0.
+  [[nodiscard]] Events window(std::uint32_t& session, std::uint32_t depth, Position floor);
 
  private:
   static constexpr std::uint32_t kNothing = std::numeric_limits<std::uint32_t>::max();
 
-  void enter(Event e, std::uint32_t depth);
+  /// Consecutive events of one lane that were found together.
+  struct Stretch {
+    Event from, to;
+    std::uint32_t depth;
+  };
+  /// The events of a lane that are in the window.
+  struct Lane {
+    Event from = kNothing, to = kNothing;
+    Event first_number = 0;     // of `from`, in the window
+    std::uint32_t session = 0;  // in the window
+  };
 
+  void collect(Event top, std::uint32_t depth);
+  void enter(Event e, std::uint32_t depth);
+  Lane& open(std::uint32_t lane, Event begin, Event end);
+  void number_lanes(Events& window);
+  void copy_events(Events& window);
+  [[nodiscard]] Event number_of(Event e) const;
+
+  const EventOrder<Events>* order_;
   const Events* events_;
-  std::vector<Event> end_;                  // by session: one past its last collected event, or kNothing
-  std::vector<std::uint32_t> side_number_;  // by side event: kNothing if not collected; events() stores its index in sides_ here
-  std::vector<std::uint32_t> sessions_;     // the sessions with collected events
-  std::vector<Event> sides_;
-  std::vector<Stretch> stretches_;
-  std::size_t explored_ = 0, size_ = 0;
-  std::vector<std::uint32_t> key_number_;  // by key; allocated by the first call to events()
+  Position floor_ = 0;
+  std::vector<Lane> lanes_;
+  std::vector<std::uint32_t> opened_;      // the lanes in use
+  std::vector<Stretch> stretches_;         // in the order in which they were found
+  std::vector<std::uint32_t> key_number_;  // by key: in the window, or kNothing
 };
 
 }  // namespace clio::causal

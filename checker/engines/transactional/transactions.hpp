@@ -152,6 +152,7 @@ class Transactions {
     }
   }
   [[nodiscard]] std::uint32_t read_slots() const { return read_count(); }
+  [[nodiscard]] Node read_source(std::uint32_t number) const { return reads_[number].source; }
   [[nodiscard]] Place read_key(std::uint32_t number) const { return reads_[number].place; }
 
  private:

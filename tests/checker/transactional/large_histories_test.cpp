@@ -2,8 +2,12 @@
 
 #include <gtest/gtest.h>
 
+#include "checker/check.hpp"
+#include "checker/engines/causal/order_repair.hpp"
 #include "checker/engines/engine.hpp"
+#include "checker/engines/transactional/theory.hpp"
 #include "tests/checker/transactional/naive.hpp"
+#include "tests/checker/transactional/order_histories.hpp"
 #include "tests/checker/transactional/small_history.hpp"
 
 namespace clio::test {
@@ -121,6 +125,74 @@ TEST(LargeHistories, WithRepeatedValuesFindTheirSources) {
     EXPECT_EQ(finding.answer, Answer::satisfied) << model->id << ": " << finding.reason;
     EXPECT_EQ(finding.sources.size(), history.size());
   }
+}
+
+/// A serial store with eight clients, which continue as a new process after about four transactions. Transactions overlap, so they take
+/// effect in another order than that of their calls. One read in `stale_one_in` misses the last write.
+History short_sessions(std::uint64_t seed, int transactions, std::size_t stale_one_in) {
+  constexpr int kClients = 8, kKeys = 6;
+  oracle::Dice dice(seed);
+  HistoryBuilder builder;
+  builder.set_timed(true);
+  std::vector<int> processes{0, 1, 2, 3, 4, 5, 6, 7};
+  std::vector<std::vector<ValueId>> values(kKeys, {kNull, kNull});
+  for (int i = 0; i < transactions; ++i) {
+    int& process = processes[static_cast<std::size_t>(i % kClients)];
+    const std::size_t read = dice.below(kKeys), written = dice.below(kKeys);
+    const Operation common{.process = builder.process(process), .call = 100 + 10 * i - dice.between(0, 39), .response = 100 + 10 * i + dice.between(0, 39)};
+    std::vector<Operation> operations(2, common);
+    operations[0].key = builder.key(static_cast<int>(read));
+    operations[0].value = values[read][values[read].size() - (dice.below(stale_one_in) == 0 ? 2 : 1)];
+    operations[1].kind = Kind::write;
+    operations[1].key = builder.key(static_cast<int>(written));
+    operations[1].value = values[written].emplace_back(builder.value(i + 1));
+    builder.add_transaction(operations);
+    if (dice.chance(25)) process += kClients;
+  }
+  return std::move(*std::move(builder).build());
+}
+
+TEST(ShortSessions, GiveEvidenceThatTheValidatorAccepts) {
+  for (const Model* model : {&kStrictSerializable, &kStrongSnapshotIsolation, &kCausalConvergent}) {
+    std::size_t violated = 0, satisfied = 0;
+    for (std::uint64_t seed = 0; seed < 30; ++seed) {
+      const Verdict verdict = check(short_sessions(seed, 700, 400), *model);
+      ASSERT_NE(verdict.answer, Answer::unknown) << model->id << ", seed " << seed;
+      ++(verdict.answer == Answer::satisfied ? satisfied : violated);
+      EXPECT_TRUE(verdict.answer == Answer::satisfied ? verdict.unchecked.empty() : verdict.counterexample->validated) << model->id << ", seed " << seed;
+    }
+    EXPECT_GT(violated, 2u) << model->id;
+    EXPECT_GT(satisfied, 2u) << model->id;
+  }
+}
+
+TEST(ShortSessions, NeedStepsAndMemoryInProportionToTheHistory) {
+  const History history = short_sessions(1, 40'000, 1u << 30);
+  const BaseRelations relations(history);
+  for (const Model* model : {&kStrictSerializable, &kCausalConvergent}) {
+    Budget whole(Limits{.memory_bytes = 64u << 20});
+    Budget turn(whole, 20 * history.size());
+    EXPECT_EQ(TransactionalEngine(relations).decide(*model, turn, Path::search).answer, Answer::satisfied) << model->id;
+  }
+}
+
+TEST(OrderRepair, AgreesWithFullClocks) {
+  std::size_t violated = 0, satisfied = 0;
+  for (std::uint64_t seed = 0; seed < 4000; ++seed) {
+    oracle::Dice dice(seed);
+    const History history = random_transactions(
+        dice, {.object = seed % 2 == 0 ? Object::register_ : Object::list, .sessions_max = 6, .transactions_max = 12, .keys = 3, .lies_percent = 5, .snapshots = true});
+    const BaseRelations relations(history);
+    const transactional::Accesses accesses(relations);
+    if (!accesses.inconsistencies().empty()) continue;
+    const transactional::Transactions transactions(accesses);
+    Budget budget(Limits{});
+    const bool holds = transactional::judge_causal_past(transactions, kCausalConvergent, budget, transactional::Wanted::first).conflicts.empty();
+    ++(holds ? satisfied : violated);
+    ASSERT_EQ(causal::OrderRepair(transactions, budget).run(), holds ? causal::Repair::witness : causal::Repair::refuted) << "seed " << seed;
+  }
+  EXPECT_GT(violated, 100u);
+  EXPECT_GT(satisfied, 100u);
 }
 
 }  // namespace
