@@ -32,7 +32,14 @@ class FirstSight {
   FirstSight(const Writes& writes, Visibility sees)
       : writes_(&writes), sees_(sees), first_(writes.size()), known_end_(writes.events().session_count()) {}
 
-  void compute(std::uint32_t process);
+  void compute(std::uint32_t process) {
+    forget();
+    compute_earlier(process);
+  }
+  void forget() { std::fill(first_.begin(), first_.end(), kNever); }
+  /// Like compute(), but costs only as much as the process sees. For a write that it never sees, of() is then some number above all its reads.
+  /// Precondition: all processes since forget() had higher numbers.
+  void compute_earlier(std::uint32_t process);
   /// The first read of the process that sees the write; kNever: none does.
   [[nodiscard]] std::uint32_t of(Write write) const { return first_[write]; }
   /// Adds the operations, beside the write and the read, that make this read see the write. Precondition: of(write) <= read.
@@ -55,13 +62,19 @@ class FirstSight {
 };
 
 template <class Layout>
-void FirstSight<Layout>::compute(std::uint32_t process) {
+void FirstSight<Layout>::compute_earlier(std::uint32_t process) {
   const Writes& all = *writes_;
   process_ = process;
-  std::fill(first_.begin(), first_.end(), kNever);
   if (sees_ == Visibility::session) return see_own_writes();
-  for (std::uint32_t s = 0; s < known_end_.size(); ++s) known_end_[s] = sees_ == Visibility::session_then_read ? all.begin(s) : all.reads_begin(s);
   const std::uint32_t end = all.reads_end(process);
+  const auto know_nothing = [&](std::uint32_t s) { known_end_[s] = sees_ == Visibility::session_then_read ? all.begin(s) : all.reads_begin(s); };
+  if (known_end_.size() <= end - all.reads_begin(process)) {
+    for (std::uint32_t s = 0; s < known_end_.size(); ++s) know_nothing(s);
+  } else {
+    for (std::uint32_t i = all.reads_begin(process); i < end; ++i) {
+      if (all.read(i).source != Writes::kInitial) know_nothing(all.session(all.read(i).source));
+    }
+  }
   for (std::uint32_t first = all.reads_begin(process), next = 0; first < end; first = next) {
     next = all.event_end(first, end);
     for (std::uint32_t i = first; i < next; ++i) {

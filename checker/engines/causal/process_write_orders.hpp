@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <atomic>
 #include <memory>
+#include <numeric>
 #include <vector>
 
+#include "checker/engines/causal/many_sessions.hpp"
+#include "checker/engines/causal/unserved_processes.hpp"
 #include "checker/engines/causal/write_order.hpp"
 #include "checker/engines/reservation.hpp"
 #include "checker/support/first_false.hpp"
@@ -27,11 +30,18 @@ template <class Layout>
   using Order = WriteOrder<Layout>;
   reservation.add(std::min<std::size_t>(budget.jobs(), events.session_count()) * Order::bytes(writes));
   if (budget.spent_now()) return {.spent = true, .conflicts = {}};
+  std::vector<std::uint32_t> processes(events.session_count());
+  std::iota(processes.begin(), processes.end(), 0u);
+  if (processes.size() >= kManySessions) {
+    const Reservation filter(budget, EventOrder<Layout>::bytes(events));
+    if (budget.spent_now()) return {.spent = true, .conflicts = {}};
+    keep_unserved_processes(writes, sees, budget, processes);
+  }
   std::vector<std::vector<OpId>> conflict_of(events.session_count());
   std::atomic<bool> spent{false};
   ObjectPool<Order> pool([&] { return std::make_unique<Order>(writes, sees); });
   const auto has_order = [&](std::size_t i) {
-    const auto process = static_cast<std::uint32_t>(i);
+    const std::uint32_t process = processes[i];
     auto order = pool.borrow();
     const typename Order::End outcome = order->run(process, budget);
     if (outcome == Order::End::spent) spent = true;
@@ -39,7 +49,7 @@ template <class Layout>
     pool.give_back(std::move(order));
     return outcome == Order::End::exists;
   };
-  first_false(events.session_count(), budget.jobs(), has_order, all_conflicts);
+  first_false(processes.size(), budget.jobs(), has_order, all_conflicts);
   WriteOrders orders;
   for (std::vector<OpId>& conflict : conflict_of) {
     if (!conflict.empty() && (orders.conflicts.empty() || all_conflicts)) orders.conflicts.push_back(std::move(conflict));

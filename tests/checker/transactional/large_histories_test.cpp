@@ -4,6 +4,7 @@
 
 #include "checker/check.hpp"
 #include "checker/engines/causal/order_repair.hpp"
+#include "checker/engines/causal/process_write_orders.hpp"
 #include "checker/engines/engine.hpp"
 #include "checker/engines/transactional/theory.hpp"
 #include "tests/checker/transactional/naive.hpp"
@@ -169,11 +170,40 @@ TEST(ShortSessions, GiveEvidenceThatTheValidatorAccepts) {
 TEST(ShortSessions, NeedStepsAndMemoryInProportionToTheHistory) {
   const History history = short_sessions(1, 40'000, 1u << 30);
   const BaseRelations relations(history);
-  for (const Model* model : {&kStrictSerializable, &kCausalConvergent}) {
+  for (const Model* model : {&kStrictSerializable, &kCausalConvergent, &kReadYourWrites, &kMonotonicReads, &kWritesFollowReads}) {
     Budget whole(Limits{.memory_bytes = 64u << 20});
     Budget turn(whole, 20 * history.size());
     EXPECT_EQ(TransactionalEngine(relations).decide(*model, turn, Path::search).answer, Answer::satisfied) << model->id;
   }
+}
+
+TEST(UnservedProcesses, IncludeEveryProcessWithoutAnOrder) {
+  using Order = causal::WriteOrder<transactional::Transactions>;
+  std::size_t without_order = 0, removed = 0;
+  for (std::uint64_t seed = 0; seed < 4000; ++seed) {
+    oracle::Dice dice(seed);
+    const Object object = seed % 2 == 0 ? Object::register_ : Object::list;
+    const History history = random_transactions(dice, {.object = object, .sessions_max = 6, .transactions_max = 16, .snapshots = true});
+    const BaseRelations relations(history);
+    const transactional::Accesses accesses(relations);
+    if (!accesses.inconsistencies().empty()) continue;
+    const transactional::Transactions transactions(accesses);
+    const causal::SessionWrites writes(transactions);
+    Budget budget(Limits{});
+    for (const Model* model : {&kReadYourWrites, &kMonotonicReads, &kMonotonicWrites, &kWritesFollowReads}) {
+      std::vector<std::uint32_t> kept(transactions.session_count());
+      std::iota(kept.begin(), kept.end(), 0U);
+      causal::keep_unserved_processes(writes, model->sees, budget, kept);
+      removed += transactions.session_count() - kept.size();
+      for (std::uint32_t process = 0; process < transactions.session_count(); ++process) {
+        if (Order(writes, model->sees).run(process, budget) == Order::End::exists) continue;
+        ++without_order;
+        ASSERT_TRUE(std::binary_search(kept.begin(), kept.end(), process)) << model->id << ", seed " << seed;
+      }
+    }
+  }
+  EXPECT_GT(without_order, 500U);
+  EXPECT_GT(removed, 500U);
 }
 
 TEST(OrderRepair, AgreesWithFullClocks) {
