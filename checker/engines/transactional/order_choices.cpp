@@ -1,6 +1,7 @@
 // Choices are variables, and what does not go together is a clause. Whoever makes a long order meets thousands of such clauses, but only
 // the latest matter: what lies far back is done. So the solver starts afresh with these now and then; earlier choices stay as they are.
-// Each time it keeps more, so that nothing is forgotten for ever and learnt again. Tested by tests/checker/transactional/orders_test.cpp.
+// If the order has hardly grown since the last time, it keeps more, so that nothing is forgotten and learnt again for ever.
+// Tested by tests/checker/transactional/orders_test.cpp.
 
 #include "checker/engines/transactional/order_choices.hpp"
 
@@ -27,7 +28,8 @@ void OrderChoices::add(const RuledOut& ruled_out) {
 
 void OrderChoices::start_afresh() {
   if (ruled_out_.size() > kept_) ruled_out_.erase(ruled_out_.begin(), ruled_out_.end() - static_cast<std::ptrdiff_t>(kept_));
-  kept_ += kept_ / 8;
+  if (longest_ < longest_at_restart_ + kept_) kept_ += kept_ / 8;
+  longest_at_restart_ = longest_;
   choices_.clear();
   variable_.clear();
   clauses_.clear();
@@ -35,7 +37,8 @@ void OrderChoices::start_afresh() {
   for (const RuledOut& earlier : ruled_out_) add(earlier);
 }
 
-std::optional<std::vector<OrderChoices::Choice>> OrderChoices::rule_out(std::vector<Choice> together) {
+std::optional<std::vector<OrderChoices::Choice>> OrderChoices::rule_out(std::vector<Choice> together, std::size_t placed) {
+  longest_ = std::max(longest_, placed);
   ruled_out_.push_back({number_++, std::move(together)});
   if (!solver_ || ruled_out_.size() > 4 * kept_)
     start_afresh();

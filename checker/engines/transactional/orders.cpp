@@ -28,6 +28,7 @@
 #include <set>
 #include <utility>
 
+#include "checker/engines/causal/many_sessions.hpp"
 #include "checker/engines/linearizable/time_order.hpp"
 #include "checker/engines/reservation.hpp"
 #include "checker/engines/transactional/order_choices.hpp"
@@ -421,7 +422,7 @@ bool Orders::resolve_circle(Who who) {
   circles_.push_back(std::move(circle));
   hopeless_ = choices.empty();
   if (hopeless_) return false;
-  const std::optional<std::vector<Choice>> turned = choices_.rule_out(std::move(choices));
+  const std::optional<std::vector<Choice>> turned = choices_.rule_out(std::move(choices), order_.size());
   if (!turned) return false;
   std::set<Point> early;
   for (const Choice& choice : *turned) {
@@ -462,6 +463,8 @@ Ruling Orders::run() {
     if (next_[who] != end_[who] && returned_before(0, node_of(next_[who]))) await_turn(who);
     else eager_.push_back(who);
   }
+  std::vector<bool> had_turn(sessions_ && t_.session_count() >= causal::kManySessions ? next_.size() : 0);
+  Time drift = 0;  // the lateness of the last session that had its turn
   bool possible = true;
   while (possible && (!eager_.empty() || !turns_.empty())) {
     if (budget_.spent()) return spent();
@@ -476,6 +479,14 @@ Ruling Orders::run() {
     turns_.pop_back();
     const Who who = who_of(point);
     if (state_[who] != State::queued || next_[who] != point) continue;
+    if (!had_turn.empty() && !had_turn[who]) {
+      // Lateness only grows, so all sessions drift together. A new one without that drift would write far too early.
+      had_turn[who] = true;
+      late_[who] = std::max(late_[who], drift);
+      await_turn(who);
+      continue;
+    }
+    drift = late_[who];
     state_[who] = State::idle;
     possible = go_on(who, true);
   }

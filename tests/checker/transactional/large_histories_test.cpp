@@ -154,7 +154,7 @@ History short_sessions(std::uint64_t seed, int transactions, std::size_t stale_o
 }
 
 TEST(ShortSessions, GiveEvidenceThatTheValidatorAccepts) {
-  for (const Model* model : {&kStrictSerializable, &kStrongSnapshotIsolation, &kCausalConvergent}) {
+  for (const Model* model : {&kStrictSerializable, &kSerializable, &kStrongSnapshotIsolation, &kCausalConvergent}) {
     std::size_t violated = 0, satisfied = 0;
     for (std::uint64_t seed = 0; seed < 30; ++seed) {
       const Verdict verdict = check(short_sessions(seed, 700, 400), *model);
