@@ -11,6 +11,8 @@
 // - The other rows say by so and wr alone what is seen, or who orders it. So the effective transactions and the sources (of lists: the order in which they grew to the longest that was
 //   read) are chosen, all ways; then the row asks for an order that extends certain edges, and there is one exactly if these have no cycle; or, where a process sees everything before, for an order of all writes and of its own reads
 //   in which these find their sources: that is placed like the first kind.
+// The first two searches skip two kinds of branch. A transaction that only reads is placed as soon as its results are right, because it changes nothing for the others.
+// A state is given up once a list is no longer the beginning of a read that is still to come, because lists only grow.
 // An unknown transaction reads nothing, so it starts and commits at once; only an unknown compare-and-set may have to find what it expected.
 //
 // Cost: exponential; every placement and every choice is a step, and the steps are bounded. At most 64 transactions, so that sets of them are words.
@@ -23,7 +25,9 @@
 #include <iterator>
 #include <map>
 #include <set>
+#include <string_view>
 #include <tuple>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -44,6 +48,12 @@ constexpr int kInitial = -1, kUntried = -2;
 constexpr std::size_t kListsMax = 10'000;  // one call within another for each
 constexpr std::size_t kBytesOfASeenState = 80;  // its node in the set, and what the allocator adds
 using Variable = std::pair<KeyId, ValueId>;  // of a set the element, otherwise null
+
+struct HashOfWords {
+  std::size_t operator()(const std::vector<std::uint64_t>& words) const {
+    return std::hash<std::string_view>()({reinterpret_cast<const char*>(words.data()), words.size() * sizeof(std::uint64_t)});
+  }
+};
 
 class Search {
  public:
@@ -117,10 +127,13 @@ class Search {
     if (history_.header().version_order) objects.tracks.resize(keys_.size());
     grows_ = history_.object() == Object::text || history_.object() == Object::list;
     reads_of_.resize(keys_.size());
-    for (const std::vector<OpId>& txn : txns_) {
-      for (const OpId op : txn) {
+    const bool reads_change_nothing = objects.tracks.empty() && history_.object() != Object::user;
+    for (std::size_t t = 0; t < size(); ++t) {
+      for (const OpId op : txns_[t]) {
         if (history_.kind(op) == Kind::read) reads_of_[place_of(op)].push_back(op);
       }
+      const bool is_observer = std::all_of(txns_[t].begin(), txns_[t].end(), [&](OpId op) { return only_reads(op); });
+      if (is_observer && certain(t) && reads_change_nothing) observers_ |= bit(t);
     }
     return snapshots ? commit_from(0, 0, objects) : place_from(0, objects);
   }
@@ -194,9 +207,31 @@ class Search {
     return true;
   }
 
+  /// Returns the observers that have not started, and that can be placed now.
+  [[nodiscard]] Bits fitting_observers(Bits started, Bits done, const Specifications& objects) const {
+    Bits fitting = 0;
+    if ((observers_ & ~started) == 0) return fitting;
+    Specifications copy = objects;
+    for (Bits before = ~Bits{0}; before != fitting;) {
+      before = fitting;
+      for (std::size_t t = 0; t < size(); ++t) {
+        if ((observers_ & ~(started | fitting) & bit(t)) != 0 && ready(t, done | fitting) && run_on(copy, t)) fitting |= bit(t);
+      }
+    }
+    return fitting;
+  }
+  [[nodiscard]] bool rules_out_a_read(Bits started, const Specifications& objects) const {
+    const auto is_ruled_out = [&](OpId op) { return history_.kind(op) == Kind::read && !objects[place_of(op)].begins(op); };
+    for (std::size_t t = 0; t < size() && history_.object() == Object::list; ++t) {
+      if ((started & bit(t)) == 0 && certain(t) && std::any_of(txns_[t].begin(), txns_[t].end(), is_ruled_out)) return true;
+    }
+    return false;
+  }
+
   bool place_from(Bits placed, const Specifications& objects) {
+    placed |= fitting_observers(placed, placed, objects);
     if ((everything() & ~unknown_ & ~placed) == 0) return true;
-    if (!step() || !is_new(placed, placed, objects)) return false;
+    if (!step() || !is_new(placed, placed, objects) || rules_out_a_read(placed, objects)) return false;
     for (std::size_t t = 0; t < size() && !spent_; ++t) {
       if ((placed & bit(t)) != 0 || !ready(t, placed)) continue;
       Specifications after = objects;
@@ -206,8 +241,10 @@ class Search {
   }
 
   bool commit_from(Bits started, Bits committed, const Specifications& objects) {
+    const Bits observers = fitting_observers(started, committed, objects);
+    started |= observers, committed |= observers;
     if ((everything() & ~unknown_ & ~committed) == 0) return true;
-    if (!step() || !is_new(started, committed, objects)) return false;
+    if (!step() || !is_new(started, committed, objects) || rules_out_a_read(started, objects)) return false;
     for (std::size_t t = 0; t < size() && !spent_; ++t) {
       if ((committed & bit(t)) != 0) continue;
       const bool starts = (started & bit(t)) == 0;
@@ -573,7 +610,8 @@ class Search {
   std::vector<KeyId> keys_;              // of the operations, ascending
   Relation64 so_, before_;               // before_: of so and rt what the row's order extends
   Bits unknown_ = 0;
-  std::set<std::vector<std::uint64_t>> seen_;
+  Bits observers_ = 0;  // the certain transactions that change nothing
+  std::unordered_set<std::vector<std::uint64_t>, HashOfWords> seen_;
   std::vector<std::set<Variable>> written_;
   bool grows_ = false;                        // the objects are texts or lists
   std::vector<std::vector<OpId>> reads_of_;   // by key
