@@ -32,6 +32,8 @@ struct CheckOptions {
   bool keep_witnesses =
       true;  ///< hand out the witnesses found, 4 bytes an operation each; without it they are validated and let go (unless `witness`)
   FutureReads future_reads = FutureReads::allowed;
+  /// If true, all other models share a few seconds once one model is violated (SharedTime). Ignored if Limits::time is set.
+  bool hurries_after_violation = false;
 };
 
 /// Decides one model for another history. The caller passes it to a part of the checker that reduces its question to another one.

@@ -1,4 +1,5 @@
-// Each model has one time limit for all its stages. The time of a helper counts for the first open model that it may settle.
+// Each model has one time limit for all its stages. The time of a helper counts for the first open model that it may settle. After a
+// violation, a shared limit may also apply (shared_time.hpp). It spares the first stage, which needs no search.
 //
 // Attempts are concluded in the order of the schedule, even if threads make them earlier, so the verdicts do not depend on the threads.
 //
@@ -25,6 +26,7 @@
 #include "checker/platform/platform.hpp"
 #include "checker/scans/scans.hpp"
 #include "checker/schedule.hpp"
+#include "checker/shared_time.hpp"
 #include "checker/speculation.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/textbook/textbook.hpp"
@@ -73,6 +75,7 @@ class Decisions {
     for (const Stage stage : kStages) {
       if (std::all_of(rows_.begin(), rows_.end(), [](const Row& row) { return row.closed; })) break;
       run(stage);
+      if (shared_ && !is_shared(stage)) shared_.emplace(relations_.participant_count());  // the searches get all of the time
     }
     for (Row& row : rows_) {  // sequential, if it was left to cache
       if (row.closed) continue;
@@ -110,6 +113,7 @@ class Decisions {
       const Model& model = *models[i];
       Row* const row = payer(model, stage);
       if (row == nullptr) continue;
+      if (is_shared(stage)) speculation.reset();  // its attempts have the old limits
       std::optional<Speculation::Taken> taken = speculation ? speculation->take(i) : std::nullopt;
       if (taken && taken->short_of_memory) {  // from here on each model has all the memory to itself
         taken.reset();
@@ -125,6 +129,7 @@ class Decisions {
   }
 
   void speculate(std::span<const Model* const> models, Stage stage, std::optional<Speculation>& speculation) {
+    if (is_shared(stage)) return;
     if (options_.limits.jobs < 2 || rows_.size() < 2 || models.size() < 2) return;
     if (relations_.participant_count() > kSideBySideMax || !schedule_.concurrent()) return;
     std::vector<std::chrono::nanoseconds> used;
@@ -155,9 +160,21 @@ class Decisions {
 
   [[nodiscard]] Finding attempt(const Model& model, Stage stage, Verdict& charged) {
     const Stopwatch stopwatch(charged);
-    Budget budget(options_.limits, time_left_after(options_.limits, charged.spent));
-    return attempt(model, stage, budget);
+    if (!is_shared(stage)) {
+      Budget budget(options_.limits, time_left_after(options_.limits, charged.spent));
+      return attempt(model, stage, budget);
+    }
+    const auto open = static_cast<std::size_t>(std::count_if(rows_.begin(), rows_.end(), [](const Row& row) { return !row.closed; }));
+    Budget budget(options_.limits, stage == Stage::guess ? shared_->left() : shared_->for_search(open));
+    Finding finding = budget.spent_now() ? Finding{.engine = "none", .limit = budget.limit()} : attempt(model, stage, budget);
+    if (finding.answer == Answer::unknown && finding.limit && finding.limit->kind == SpentLimit::Kind::time) {
+      finding.reason = SharedTime::kReason;
+      finding.limit = shared_->limit();
+    }
+    return finding;
   }
+
+  [[nodiscard]] bool is_shared(Stage stage) const { return shared_ && stage != Stage::fast; }
 
   /// Only this model is unknown if memory runs out. Any thread may call it.
   [[nodiscard]] Finding attempt(const Model& model, Stage stage, Budget& budget) try {
@@ -218,6 +235,8 @@ class Decisions {
     if (kept) verdict.witness = rows_.size() == 1 ? std::move(finding.witness) : finding.witness;
     if (!kept) answered.snapshots.clear();
     if (own) close(row);
+    const bool hurries = options_.hurries_after_violation && !options_.limits.time;
+    if (hurries && !shared_ && verdict.answer == Answer::violated) shared_.emplace(relations_.participant_count());
     if (sound) pass_on(answered, finding);
   }
 
@@ -277,6 +296,7 @@ class Decisions {
   /// The limits for checking and explaining the evidence of a decision that took `spent`. Both together get 1.5 times the time limit.
   [[nodiscard]] Limits limits_of_evidence(std::chrono::nanoseconds spent) const {
     Limits limits = options_.limits;
+    if (shared_ && limits.explain_time) limits.explain_time = std::min(*limits.explain_time, shared_->for_explaining());
     if (!limits.time || spent <= *limits.time / 2) return limits;
     limits.time = *limits.time - (std::min(spent, *limits.time) - *limits.time / 2);
     if (limits.explain_time) limits.explain_time = std::min(*limits.explain_time, *limits.time);
@@ -339,6 +359,7 @@ class Decisions {
   Schedule schedule_;
   std::vector<Row> rows_;
   std::vector<const Model*> answered_helpers_;
+  std::optional<SharedTime> shared_;
 };
 
 /// Decides the rows that judge the history as it is. Each verdict names its model.

@@ -235,6 +235,10 @@ std::string verdict_text(const History& history, const Verdict& verdict, const T
   return verdict_line(history, verdict, kNameWidth, options);
 }
 
+std::string early_violation_text(const Judgement& judgement, const Verdict& verdict, const TextOptions& options) {
+  return "\n" + violation_text(judgement.history(), *verdict.model, {}, *verdict.counterexample, violation_form(judgement, options)) + "\n";
+}
+
 std::string judgement_text(const Judgement& judgement, const TextOptions& options) {
   const History& history = judgement.history();
   const std::vector<TellingViolation> violations = explained_violations(judgement);
@@ -258,6 +262,8 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
   }
   text += read_as_text(judgement, options.palette) + warnings.likely_causes;
   for (const TellingViolation& violation : violations) {
+    const auto has_it = [&](const Told& one) { return one.explanation == violation.counterexample->explanation; };
+    if (std::any_of(options.told.begin(), options.told.end(), has_it)) continue;
     text += "\n" + violation_text(history, *violation.headline, also_broken(judgement, violation), *violation.counterexample, violation_form(judgement, options));
   }
   text += (violations.empty() ? warnings.others : apart(warnings.others)) + apart(table);

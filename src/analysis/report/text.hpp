@@ -13,6 +13,7 @@ namespace clio {
 struct Told {
   const Model* model;
   Answer answer;
+  std::string explanation = {};  ///< of its violation, if that has been printed too
 };
 
 /// How a report for people is set.
@@ -37,6 +38,8 @@ struct TextOptions {
 [[nodiscard]] std::string head_text(const Judgement& judgement, const TextOptions& options);
 /// The line of one verdict, alone.
 [[nodiscard]] std::string verdict_text(const History& history, const Verdict& verdict, const TextOptions& options);
+/// Explains a verdict's violation while other models are still being checked. Precondition: the verdict has a counterexample.
+[[nodiscard]] std::string early_violation_text(const Judgement& judgement, const Verdict& verdict, const TextOptions& options);
 
 /// A few lines for one history of many: its name and what it says of itself, what holds, what is violated, and the words of one violation.
 /// Precondition: judgement.judged(), without asking for particular models.

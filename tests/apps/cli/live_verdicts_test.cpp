@@ -5,6 +5,7 @@
 
 #include <future>
 
+#include "checker/check.hpp"
 #include "tests/support/histories.hpp"
 
 namespace clio {
@@ -49,6 +50,23 @@ TEST(LiveVerdicts, ArePrintedAsTheyComeAfterAWhile) {
   EXPECT_EQ(rest.find("a.history"), std::string::npos);
   EXPECT_EQ(rest.find("linearizable  "), std::string::npos) << rest;
   EXPECT_NE(rest.find("cache  "), std::string::npos) << rest;
+}
+
+TEST(LiveVerdicts, ExplainTheFirstViolationAtOnceAndOnlyOnce) {
+  const History history = test::history_of("P1: W(x)1 W(x)2\nP2: R(x)2 R(x)1");
+  Judgement judgement;
+  judgement.subject = &history;
+  judgement.verdicts = {check(history, kSequential), check(history, kCache)};
+  std::promise<std::string> first;
+  std::string later;
+  bool has_printed = false;
+  LiveVerdicts live({.palette = Palette()}, std::chrono::milliseconds(0),
+                    [&](const std::string& text) { std::exchange(has_printed, true) ? void(later += text) : first.set_value(text); });
+  live.decided(judgement, judgement.verdicts[0]);
+  EXPECT_NE(first.get_future().get().find("sequential is violated"), std::string::npos);
+  live.decided(judgement, judgement.verdicts[1]);
+  later += judgement_text(judgement, {.palette = Palette(), .told = live.end()});
+  EXPECT_EQ(later.find("is violated"), std::string::npos) << later;
 }
 
 TEST(Budgets, EndWithAnInterruptionAndAtTheLimitsOfSearches) {

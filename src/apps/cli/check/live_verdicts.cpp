@@ -1,6 +1,7 @@
 // Tested by tests/apps/cli/live_verdicts_test.cpp.
 #include "src/apps/cli/check/live_verdicts.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace clio {
@@ -21,7 +22,10 @@ void LiveVerdicts::decided(const Judgement& judgement, const Verdict& verdict) {
   const std::lock_guard lock(mutex_);
   if (verdicts_.empty()) untold_ = head_text(judgement, options_);
   untold_ += verdict_text(judgement.history(), verdict, options_);
-  verdicts_.push_back({verdict.model, verdict.answer});
+  const bool has_explained = std::ranges::any_of(verdicts_, [](const Told& one) { return !one.explanation.empty(); });
+  Told& told = verdicts_.emplace_back(Told{verdict.model, verdict.answer});
+  if (!has_explained && verdict.counterexample) told.explanation = verdict.counterexample->explanation;
+  if (!told.explanation.empty()) untold_ += early_violation_text(judgement, verdict, options_);
   if (telling_) tell();
 }
 

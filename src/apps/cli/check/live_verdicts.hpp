@@ -11,8 +11,8 @@
 
 namespace clio {
 
-/// Prints each verdict as soon as it is known, so that a slow search for one model does not delay the other verdicts for hours. Nothing is
-/// printed until the check has run for the time `patience` (a constructor argument).
+/// Prints each verdict, and the first violation's explanation, as soon as it is known, so that a slow search does not delay them. Nothing
+/// is printed until the check has run for the time `patience` (a constructor argument).
 class LiveVerdicts {
  public:
   /// `print` is called by one thread at a time.

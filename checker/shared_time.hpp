@@ -1,0 +1,42 @@
+#pragma once
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <ctime>
+
+#include "checker/limits.hpp"
+
+namespace clio {
+
+/// The time that the remaining models share once a violation is known. The user has the answer by then, and should not wait for details.
+/// Time in which the process does not run is not counted, so that a busy machine leaves fewer models undecided.
+class SharedTime {
+ public:
+  using Duration = std::chrono::nanoseconds;
+
+  explicit SharedTime(std::size_t operations)
+      : total_(std::chrono::seconds(2) + std::chrono::microseconds(3) * static_cast<std::int64_t>(operations)) {}
+
+  [[nodiscard]] Duration left() const { return std::max<Duration>(total_ - used(), {}); }
+  /// A search leaves half of the time to the other open models, because it may never end.
+  [[nodiscard]] Duration for_search(std::size_t open_models) const { return open_models > 1 ? left() / 2 : left(); }
+  /// A violation is always explained, though perhaps with a larger counterexample.
+  [[nodiscard]] Duration for_explaining() const { return std::max<Duration>(left() / 2, total_ / 8); }
+  [[nodiscard]] SpentLimit limit() const { return {.kind = SpentLimit::Kind::time, .time = total_}; }
+
+  static constexpr const char* kReason = "the short time limit after the first violation was reached";
+
+ private:
+  [[nodiscard]] Duration used() const {
+    const std::chrono::duration<std::clock_t, std::ratio<1, CLOCKS_PER_SEC>> running(std::clock() - running_at_start_);
+    return std::min<Duration>(running, Budget::Clock::now() - start_);
+  }
+
+  Duration total_;
+  Budget::Clock::time_point start_ = Budget::Clock::now();
+  std::clock_t running_at_start_ = std::clock();
+};
+
+}  // namespace clio
