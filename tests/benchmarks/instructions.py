@@ -11,6 +11,8 @@ import re
 import subprocess
 import sys
 
+import ordinary_histories
+
 PLAIN = ["--processes", "16", "--keys", "100", "--seed", "1", "--ops", "10000"]
 TRANSACTIONS = ["--sessions", "20", "--keys", "100", "--seed", "1", "--format", "plume", "--ops", "10000"]
 HISTORIES = {
@@ -29,6 +31,13 @@ ROWS = [
     ("sequential store", "causal-convergent"), ("causal store", "causal"), ("causal store", "weak-causal"), ("causal store", "pram"), ("causal store", "monotonic-reads"),
     ("causal transactions", "read-committed"), ("causal transactions", "read-atomic"), ("causal transactions", "causal-convergent"),
     ("serializable transactions", "serializable"), ("serializable transactions", "snapshot-isolation"),
+]
+# A shape and a format of ordinary_histories.py, its operations, and a command. With --timeout, the work does not depend on the machine's speed.
+EVERY_MODEL, LINEARIZABLE = "check --jobs 1 --timeout 600", "check --jobs 1 -m linearizable"
+ORDINARY = [
+    ("timeouts-stale.jsonl", 40000, EVERY_MODEL), ("async-sessions.jsonl", 20000, EVERY_MODEL), ("append-snapshot.edn", 1000, EVERY_MODEL),
+    ("rw-timeouts.edn", 40000, "elle-cli --model rw-register"), ("counter-timeouts.jsonl", 20000, LINEARIZABLE),
+    ("timeouts.csv", 10000, LINEARIZABLE), ("timeouts.errors.log", 10000, LINEARIZABLE),
 ]
 
 
@@ -56,18 +65,21 @@ def main():
     for name, arguments in HISTORIES.items():
         paths[name] = data / (name.replace(" ", "-") + (".plume" if "plume" in arguments else ".jsonl"))
         subprocess.run([options.generate, *arguments, "-o", str(paths[name])], check=True)
+    rows = [(f"{name}: {model}", 10000, ["check", "--jobs", "1", "-m", model, str(paths[name])]) for name, model in ROWS]
+    for name, operations, command in ORDINARY:
+        ordinary_histories.write(*name.split(".", 1), operations, data / name, seed=1, variant=0)
+        rows.append((name, operations, [*command.split(), str(data / name)]))
     baseline = {} if options.update else json.loads(pathlib.Path(options.baseline).read_text())
     counted, failed = {}, False
     print("| history and model | instructions an operation | baseline | change |  |\n| --- | --- | --- | --- | --- |")
-    for name, model in ROWS:
-        title = f"{name}: {model}"
-        count = counted[title] = instructions([options.clio, "check", "--jobs", "1", "-m", model, str(paths[name])])
+    for title, operations, arguments in rows:
+        count = counted[title] = instructions([options.clio, *arguments])
         before = baseline.get(title)
         change = count / before - 1 if before else 0.0
         worse, better = change > options.tolerance, change < -options.tolerance
         failed = failed or worse or (before is None and not options.update)
         word = "slower ✗" if worse else "faster: let the baseline follow (--update)" if better else "no baseline ✗" if before is None and not options.update else ""
-        print(f"| {title} | {count / 10000:.0f} | {before / 10000 if before else 0:.0f} | {change:+.1%} | {word} |", flush=True)
+        print(f"| {title} | {count / operations:.0f} | {before / operations if before else 0:.0f} | {change:+.1%} | {word} |", flush=True)
     if options.update:
         pathlib.Path(options.baseline).write_text(json.dumps(counted, indent=1) + "\n")
     sys.exit(1 if failed else 0)
