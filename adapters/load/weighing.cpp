@@ -32,7 +32,9 @@ class Weigher {
       : options_(options), asked_(options.asked.value_or(ReadOptions::Asked())), read_(read) {}
 
   /// Takes the verdicts that the other readings are compared with.
+  /// Lifetime: borrows `history`.
   void start_from(const History& history) {
+    first_ = &history;
     for (const Verdict& verdict : trial_verdicts(history, asked_.models, asked_)) {
       if (verdict.answer != Answer::unknown) (verdict.answer == Answer::satisfied ? satisfied_ : violated_).push_back(verdict.model);
       is_undecided_ = is_undecided_ || (verdict.answer == Answer::unknown && verdict.applies);
@@ -79,6 +81,13 @@ class Weigher {
   }
 
  private:
+  [[nodiscard]] HistoryOrErrors history_with(const table::Mapping& mapping, const Doubt& doubt) const {
+    const bool is_one_table = options_.rereading != nullptr && !first_->header().user;  // not joined, and not converted for a script
+    if (is_one_table && doubt.reinterpret) return doubt.reinterpret(*first_, mapping);
+    LoadedOrErrors loaded = read_with(mapping);
+    return loaded ? HistoryOrErrors(std::move(loaded->history)) : Unexpected(std::move(loaded).error());
+  }
+
   Dependence trial(std::span<const Doubt> doubts, Doubt::Meaning meaning) {
     const bool excuses = meaning == Doubt::Meaning::unknown;
     const std::vector<const Model*>& models = excuses ? violated_ : satisfied_;
@@ -86,11 +95,11 @@ class Weigher {
     if (mapping.empty() || models.empty()) return Dependence::none;
     const auto [entry, is_new] = trials_.try_emplace(mapping, Dependence::possible);
     if (!is_new || gave_up_) return entry->second;
-    const LoadedOrErrors other = read_with(mapping);
+    const HistoryOrErrors other = history_with(mapping, doubts.front());
     // An error is no success if the log contradicts that, as a rollback after the commit does.
     const bool is_refuted = meaning == Doubt::Meaning::ok && doubts.size() == 1 && !doubts.front().only_empty_reads;
     if (!other) return entry->second = is_refuted ? Dependence::none : Dependence::possible;
-    for (const Verdict& verdict : trial_verdicts(other->history, models, asked_)) {
+    for (const Verdict& verdict : trial_verdicts(*other, models, asked_)) {
       if (verdict.answer == (excuses ? Answer::satisfied : Answer::violated) || !verdict.applies)
         return entry->second = Dependence::certain;
       gave_up_ = gave_up_ || verdict.answer == Answer::unknown;
@@ -101,6 +110,7 @@ class Weigher {
   const ReadOptions& options_;
   ReadOptions::Asked asked_;
   const std::function<LoadedOrErrors(const ReadOptions&)>& read_;
+  const History* first_ = nullptr;
   std::vector<const Model*> satisfied_, violated_;
   std::map<table::Mapping, Dependence> trials_;
   bool is_undecided_ = false;  // of the reader's own reading
@@ -193,10 +203,10 @@ LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<Lo
     Dependence dependence = weigher.dependence_on(suspects);
     const bool may_hide_a_read = std::any_of(suspects.begin(), suspects.end(), std::mem_fn(&Doubt::only_empty_reads));
     if (dependence == Dependence::certain || (dependence == Dependence::possible && (needs_proof || may_hide_a_read))) return ask();
+    if (options.asked) dependence = weigher.dependence_on(doubts);
     // The file may have a true violation and a false one, and the explanation must show the true one.
     const table::Mapping excused = Weigher::mapping_for(suspects, Doubt::Meaning::unknown);
     if (options.asked && options.asked->explains && weigher.has_violation() && !excused.empty()) loaded = weigher.read_with(excused);
-    if (options.asked) dependence = weigher.dependence_on(doubts);
     if (loaded && dependence != Dependence::none)
       loaded->history = with_reader_note(loaded->history, table::warning_about(doubts, dependence == Dependence::certain, options));
   } catch (const UserObjectError& failure) {

@@ -18,9 +18,10 @@ using LoadedOrErrors = Result<Loaded, std::vector<InputError>>;
 [[nodiscard]] bool verdicts_differ(const History& one, const History& other, const ReadOptions::Asked& asked);
 
 /// Reads a history with `read`, and makes sure that the verdicts do not depend on a guess about unrecognised values, such as unknown status
-/// codes. It rereads and checks the input with each other possible meaning of those values. If another meaning changes a verdict, a note is
+/// codes. It checks the input with each other possible meaning of those values. If another meaning changes a verdict, a note is
 /// added to the history. If the file also suggests that this other meaning is the right one, the function returns an error instead.
-/// Cost: usually two or three extra reads and checks, at most 40, and none if all values are recognised.
+/// Cost: usually two or three extra checks, at most 40, and none if all values are recognised. Each needs another call of `read`
+/// only if the table cannot be reinterpreted (adapters/table/reinterpret.cpp).
 [[nodiscard]] LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<LoadedOrErrors(const ReadOptions&)>& read);
 
 }  // namespace clio

@@ -237,7 +237,6 @@ std::string plain_word(std::string_view word) {
 
 bool names_a_place(std::string_view column) { return is_among(kPlaces, plain_word(column)); }
 bool names_a_level(std::string_view column) { return is_among(kLevels, plain_word(column)); }
-bool is_serious(std::string_view level) { return level_of(level) == Level::serious; }
 
 std::optional<Level> level_of(std::string_view word) {
   const std::string plain = plain_word(word);

@@ -63,9 +63,8 @@ enum class Level : std::uint8_t { harmless, warning, serious };
 
 /// True if a column with this name identifies the location of a client or a server, such as host, pod or region.
 [[nodiscard]] bool names_a_place(std::string_view column);
-/// names_a_level() is true if a column with this name contains log levels. is_serious() is true if a level indicates an error.
+/// True if a column with this name contains log levels.
 [[nodiscard]] bool names_a_level(std::string_view column);
-[[nodiscard]] bool is_serious(std::string_view level);
 /// Parses a log level. Returns nullopt for an unknown level, and for a number whose meaning depends on the logging library: 40 is a warning
 /// in pino and an error in Python.
 [[nodiscard]] std::optional<Level> level_of(std::string_view word);

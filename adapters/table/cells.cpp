@@ -34,8 +34,8 @@ bool holds_integer(const Cell& cell, std::int64_t& integer) {
 
 /// Whether a text can be JSON other than a number that is_json_integer() takes; most words cannot.
 bool may_be_json(std::string_view text) {
-  if (looks_hexadecimal(text)) return false;
-  return std::string_view("-0123456789\"[").find(text.front()) != std::string_view::npos || text == "true" || text == "false";
+  if (is_digit(text.front())) return !looks_hexadecimal(text);
+  return text.front() == '-' || text.front() == '"' || text.front() == '[' || text == "true" || text == "false";
 }
 
 std::string spreadsheet_error(std::string_view text) {
@@ -94,11 +94,9 @@ std::optional<std::string> without_groups(std::string_view text) {
 
 bool says_blank(const Cell& cell) {
   if (cell.type == Cell::Type::json) return cell.text == "null" || cell.text == "NaN";
-  for (const std::string_view word : {"null", "NULL", "Null", "None", "NaN", "nan", "N/A", "n/a", "#N/A", "<NA>", "NaT", "nil", "<nil>",
-                                      "<null>", "(null)", "(nil)", "[null]", "\\N", "undefined"}) {
-    if (cell.text == word) return true;
-  }
-  return false;
+  static constexpr std::string_view kWords[] = {"null", "NULL", "Null",  "None",   "NaN",    "nan",   "N/A",    "n/a", "#N/A",     "<NA>",
+                                                "NaT",  "nil",  "<nil>", "<null>", "(null)", "(nil)", "[null]", "\\N", "undefined"};
+  return std::find(std::begin(kWords), std::end(kWords), cell.text) != std::end(kWords);
 }
 
 std::string read_value(const Cell& cell, bool objects, Value& out) {

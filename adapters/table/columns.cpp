@@ -114,7 +114,10 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
     const bool integer = is_whole_number(text);
     column.letters = column.letters || !is_digit(text.front());
     if (cells[c].type == Cell::Type::bare) note_spelling(column, cells[c], integer);
-    if (column.may_be_time && !integer) column.whole_numbers = false;
+    if (column.may_be_time && !integer) {
+      column.whole_numbers = false;
+      ++column.time_forms.at(static_cast<std::size_t>(form_of_time(text)));
+    }
     if (column.row_numbers) column.row_numbers = text == std::to_string(rows_) || text == std::to_string(rows_ + 1);
     if (text.size() == 1 && text.front() == '0') column.has_zero = true;
     if (text.size() == 1 && text.front() == '1') column.has_one = true;
@@ -166,11 +169,7 @@ bool Columns::some_invoke(const Column& column) const {
 
 std::string Columns::settle() {
   if (!names_.wrong().empty()) return names_.wrong();
-  std::vector<std::string> all;
-  for (const Column& column : columns_) all.push_back(column.name);
-  Result<Rules, std::string> rules = rules_of(options_, all);
-  if (!rules) return rules.error();
-  rules_ = *std::move(rules);
+  if (std::string wrong = read_rules(); !wrong.empty()) return wrong;
   if (std::string wrong = take_mapped(); !wrong.empty()) return wrong;
   if (std::string wrong = take_own_names(); !wrong.empty()) return wrong;
   if (std::string wrong = take_known_names(); !wrong.empty()) return wrong;
@@ -189,6 +188,15 @@ std::string Columns::settle() {
   if (std::string wrong = perhaps_events(); !wrong.empty()) return wrong;
   if (std::string wrong = conditions(); !wrong.empty()) return wrong;
   return misspelt();
+}
+
+std::string Columns::read_rules() {
+  std::vector<std::string> all;
+  for (const Column& column : columns_) all.push_back(column.name);
+  Result<Rules, std::string> rules = rules_of(options_, all);
+  if (!rules) return rules.error();
+  rules_ = *std::move(rules);
+  return {};
 }
 
 void Columns::select(std::string_view operation) {

@@ -4,11 +4,13 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "adapters/names/names.hpp"
 #include "adapters/table/rules.hpp"
 #include "adapters/table/table.hpp"
+#include "adapters/table/times.hpp"
 
 namespace clio::table {
 
@@ -38,7 +40,14 @@ struct Column {
   bool unusual = false;     ///< some CSV cell may be an oddly spelled number (1.10, 007), or has spaces or quotes around it
   bool arrays = false;      ///< some cell begins with [
   bool has_empty_string = false;
-  bool follows_call = false;  ///< the column is named `ret`, and no cell is earlier than the call time in its row
+  bool follows_call = false;                   ///< the column is named `ret`, and no cell is earlier than the call time in its row
+  std::array<std::size_t, 3> time_forms = {};  ///< the number of cells that have each TimeForm; tracked only if may_be_time
+
+  /// True if all cells are ISO 8601 dates with a time zone, or all are such dates without one.
+  [[nodiscard]] bool has_uniform_dates() const {
+    const auto all_are = [&](TimeForm form) { return time_forms.at(static_cast<std::size_t>(form)) == filled; };
+    return filled != 0 && (all_are(TimeForm::iso_with_zone) || all_are(TimeForm::iso_without_zone));
+  }
 };
 
 /// Decides which column contains each Field. The user's mapping (--columns) takes precedence. Next come columns named exactly like a field,
@@ -55,6 +64,8 @@ class Columns {
   void look(const std::vector<std::string>& names, const std::vector<Cell>& cells);
   /// Assigns a column to each Field; call it after look() has seen all rows. Returns an error message, or an empty string.
   [[nodiscard]] std::string settle();
+  /// Takes rules() from the current options. Returns an error message, or an empty string.
+  [[nodiscard]] std::string read_rules();
 
   static constexpr std::size_t kNone = static_cast<std::size_t>(-1);
   [[nodiscard]] std::size_t of(Field field) const { return of_[static_cast<std::size_t>(field)]; }
@@ -82,6 +93,9 @@ class Columns {
   [[nodiscard]] bool events() const { return events_; }
   [[nodiscard]] std::size_t rows() const { return rows_; }
   [[nodiscard]] std::size_t count() const { return columns_.size(); }
+  [[nodiscard]] const std::vector<Column>& all() const { return columns_; }
+  /// Undoes the calls of use() since all() returned these columns.
+  void restore(std::vector<Column> columns) { columns_ = std::move(columns); }
   void use(std::size_t column) { columns_[column].used = true; }
   /// Returns the non-empty columns that Clio does not recognise.
   [[nodiscard]] std::vector<std::size_t> unknown() const;

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <set>
 #include <span>
 #include <string>
@@ -32,9 +33,13 @@ struct Doubt {
   /// The subset of `meanings` that the file gives evidence for. If `suggests_outcome` is set, Clio rejects the file if a meaning in this
   /// subset, or Meaning::unknown, would change a verdict. For the other meanings, it only warns.
   std::set<Meaning> indicated = {};
+  /// Returns the operations that the table has with these additional --columns entries, without parsing it again. `first` is the history
+  /// that the table was read as; its notes are not updated. The function is empty if the table must be read again.
+  std::function<HistoryOrErrors(const History& first, const std::vector<std::pair<std::string, std::string>>& mapping)> reinterpret = {};
 
   /// Returns the meaning that Clio gave the value by default when it read the table.
   [[nodiscard]] Meaning assumed() const { return place == Place::status || place == Place::error ? Meaning::unknown : Meaning::ok; }
+  [[nodiscard]] bool is_in_results() const { return place == Place::result || place == Place::answer; }
   /// True if Clio must reject the file unless it can prove that every verdict is the same whatever the value means.
   [[nodiscard]] bool needs_proof() const { return suggests_outcome && place != Place::error; }
   void indicate(Meaning meaning) { indicated.insert(meaning), meanings.insert(meaning), suggests_outcome = true; }

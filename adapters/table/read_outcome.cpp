@@ -170,7 +170,8 @@ std::string TableReader::read_outcome(Operation& row) {
     told = told || !columns_[column].levels;
     if (is_answered || column >= cells_.size() || is_blank(cells_[column])) continue;
     // A text in a column of errors goes before a level, and beside such a column a mere warning says nothing.
-    if (columns_[column].levels && (by_text || (told && !names::is_serious(cells_[column].text)))) continue;
+    if (columns_[column].levels && (by_text || (told && levels_.of(cells_[column].text, names::level_of) != names::Level::serious)))
+      continue;
     by_text = by_text || !columns_[column].levels;
     if (std::string wrong = read_error(row, column); !wrong.empty()) return wrong;
   }
@@ -280,7 +281,7 @@ void TableReader::note_result(Operation& row, WriteResults::Sort sort) {
   if ((names_.has_only_answers() && !sounds_wrong) || (is_number(text) && row.kind != Kind::write)) return;  // a sum, a length or a count
   if (boundary && boundary != Statements::Boundary::commit) return;
   if (row.kind == Kind::write || sort != WriteResults::Sort::null)
-    write_results_.add(boundary ? "commit" : name_in_rules(row.kind), said_.empty() ? sort : WriteResults::Sort::ok, text, source_.line());
+    write_results_.add(boundary ? "commit" : name_in_rules(row.kind), said_.empty() ? sort : WriteResults::Sort::ok, text, line_);
   if (is_other || sort == WriteResults::Sort::null) doubt(row, columns_.of(Field::result), Doubt::Place::result, facts);
 }
 
@@ -290,7 +291,7 @@ void TableReader::note_result(Operation& row, WriteResults::Sort sort) {
 void TableReader::look_at_results() {
   std::vector<std::vector<Doubt>*> lists;
   for (auto& [kind, doubts] : doubts_) {
-    if (doubts.front().place == Doubt::Place::result || doubts.front().place == Doubt::Place::answer) lists.push_back(&doubts);
+    if (doubts.front().is_in_results()) lists.push_back(&doubts);
   }
   if (lists.empty()) return;
   const auto explain = [&](std::string_view text, bool is_stored) {

@@ -20,18 +20,20 @@ bool is_about_a_savepoint(std::string_view word) {
   return plain.find("savepoint") != std::string::npos || plain.starts_with("rollbackto");
 }
 
+std::string mismatch_with(const Operation& request) { return ", which does not match its request in line " + std::to_string(request.line); }
+
 }  // namespace
 
 std::string TableReader::read_row() {
   ++position_;
   if (!names_.columns_of(Field::ignore).empty() && skips_row()) return {};
   if (says_nothing()) {
-    if (rows_left_out_++ == 0) first_left_out_ = source_.line();
+    if (rows_left_out_++ == 0) first_left_out_ = line_;
     std::string text;
     for (std::size_t c = 0; c < cells_.size(); ++c) {
       if (!cells_[c].text.empty()) text += columns_[c].name + "=" + std::string(cells_[c].text) + " ";
     }
-    skipped_.add(source_.line(), text);
+    skipped_.add(line_, text);
     return {};
   }
   if (std::string wrong = see_names(); !wrong.empty()) return wrong;
@@ -90,7 +92,7 @@ std::string TableReader::see_names() {
   using Group = Spellings::Group;
   const auto see = [&](Group group, std::size_t column, Spellings::Use use) {
     const bool is_empty = column >= cells_.size() || (cells_[column].text.empty() && cells_[column].verbatim.empty());
-    return is_empty ? std::string() : spellings_.see(group, column, cells_[column], source_.line(), use);
+    return is_empty ? std::string() : spellings_.see(group, column, cells_[column], line_, use);
   };
   std::string wrong = see(Group::processes, columns_.of(Field::process), Spellings::Use::answered);
   if (wrong.empty())
@@ -170,7 +172,7 @@ std::string TableReader::read_process(Operation& row) {
   if (!given(Field::process)) return "found an empty process id; expected an integer or a name";
   if (std::string wrong = read_name(cell(Field::process), name_read); !wrong.empty()) return "for the process, " + wrong;
   row.process = name_read.as_int() ? builder_.process(*name_read.as_int()) : builder_.process(name_read);
-  row.line = static_cast<std::uint32_t>(std::min<std::size_t>(source_.line(), std::numeric_limits<std::uint32_t>::max()));
+  row.line = static_cast<std::uint32_t>(std::min<std::size_t>(line_, std::numeric_limits<std::uint32_t>::max()));
   return {};
 }
 
@@ -212,7 +214,15 @@ std::string TableReader::read_operation() {
   Operation row;
   if (std::string wrong = begin(row); !wrong.empty()) return wrong;
   if (std::string wrong = read_times(row); !wrong.empty()) return wrong;
+  if (std::string wrong = read_and_save_ending(row, builder_.size()); !wrong.empty()) return wrong;
+  if (separates_ties_) separate_ties(row);
+  return add(row);
+}
+
+/// Reads the outcome, and all that may depend on it.
+std::string TableReader::read_ending(Operation& row) {
   if (std::string wrong = read_outcome(row); !wrong.empty()) return wrong;
+  if (columns_.events()) return read_response(row);
   if (calls_) {
     if (std::string wrong = read_call(row); !wrong.empty()) return wrong;
   } else {
@@ -221,8 +231,7 @@ std::string TableReader::read_operation() {
   }
   if (row.status == Status::unknown) row.response = kNever;
   if (row.status == Status::fail && timed_ && row.response == kNever) row.response = row.call;
-  if (separates_ties_) separate_ties(row);
-  return add(row);
+  return {};
 }
 
 /// What an operation was given: known from its call on.
@@ -283,7 +292,7 @@ std::string TableReader::read_given(Operation& row) {
   if (!text.text.empty() || text.type == Cell::Type::string) {
     kinds_with_values_ |= 1U << static_cast<unsigned>(row.kind);
   } else if (given(Field::result) && !outcome(cell(Field::result).text) && row.kind != Kind::cas && row.kind != Kind::contains) {
-    only_results_.emplace(row.kind, source_.line());
+    only_results_.emplace(row.kind, line_);
   }
   if (!note_unknown(row.kind, named) && text.type == Cell::Type::missing && !presence_ && !starts_empty_)
     return "found a " + std::string(name_of(row.kind)) + " without its value in the field " + shown(columns_[Field::value].name) +
@@ -350,7 +359,7 @@ std::string TableReader::read_answer(Operation& row) {
                                : "Clio does not recognise " + columns_.with_values(unknown_)) +
              "." + columns_.ask_for({said ? Field::value : Field::result}, unknown_);
     }
-    if (in_value && !in_result && answer == Field::result && null_results_ == 0) null_results_ = source_.line();
+    if (in_value && !in_result && answer == Field::result && null_results_ == 0) null_results_ = line_;
     const bool is_explained = !given(answer) && (!said_.empty() || names::says_not_found(cell(Field::status).text));
     if (!is_explained) note_unknown(row.kind == Kind::scan ? Kind::read : row.kind, given(answer));
   }
@@ -494,6 +503,7 @@ std::optional<Statements::Boundary> TableReader::boundary_of(std::string_view wo
 }
 
 std::string TableReader::read_boundary(Statements::Boundary boundary) {
+  saved_.reset();  // the rows of a transaction share one outcome
   if (given(Field::key) || given(Field::value))
     return "found a key or a value for " + shown(cell(Field::op).text) +
            ", which takes neither. If this row refers to a savepoint, note that Clio does not support savepoints";
@@ -559,7 +569,6 @@ std::string TableReader::read_event() {
 
 std::string TableReader::finish_event(std::size_t position, const Operation& event) {
   Operation& row = operations_[position];
-  const std::string call = ", which does not match its request in line " + std::to_string(row.line);
   if (is_marked()) row.final = row.final || may_be_final(calls_ ? event_calls_[position].operation : std::string(name_of(row.kind)));
   if (calls_) {
     row.status = event.status;
@@ -572,22 +581,25 @@ std::string TableReader::finish_event(std::size_t position, const Operation& eve
     if (std::string wrong = read_kind(again); !wrong.empty()) return wrong;
     const bool is_conditional = again.kind == Kind::write && row.kind == Kind::cas && !columns_.rules().fields.empty();
     if (again.kind != row.kind && !is_conditional && !(again.kind == Kind::read && row.kind == Kind::scan))
-      return "found a response to " + std::string(name_of(again.kind)) + call;
+      return "found a response to " + std::string(name_of(again.kind)) + mismatch_with(row);
   }
   if (given(Field::key)) {
     Value key;
     if (!read_key(key).empty() || builder_.key(key) != row.key)
-      return "found a response for the key " + shown(cell(Field::key).text) + call;
+      return "found a response for the key " + shown(cell(Field::key).text) + mismatch_with(row);
   }
   if (std::string wrong = row.kind == Kind::scan ? compare_range(row) : std::string(); !wrong.empty()) return wrong;
   row.status = event.status;
   row.response = event.response;
-  if (std::string wrong = read_outcome(row); !wrong.empty()) return wrong;
+  return read_and_save_ending(row, position);
+}
+
+std::string TableReader::read_response(Operation& row) {
   if (!reads(row.kind) && has_value(row.kind) && given(Field::value) && row.kind != Kind::cas && row.kind != Kind::add) {
     ValueId again = kNull;
     if (std::string wrong = value(Field::value, Spellings::Use::answered, again); !wrong.empty()) return wrong;
     if (again != row.value && outcome(cell(Field::value).text) != Outcome::ok)
-      return "found the value " + shown(cell(Field::value).text) + call;
+      return "found the value " + shown(cell(Field::value).text) + mismatch_with(row);
   }
   if (std::string wrong = read_answer(row); !wrong.empty()) return wrong;
   if (Value node; given(Field::node) && read_name(cell(Field::node), node).empty()) row.node = builder_.node(node);

@@ -79,10 +79,9 @@ std::string TableReader::compare_range(const Operation& call) {
 void TableReader::note_stray_range(Kind kind) {
   const std::size_t column = first_part_of_scan();
   if (stray_range_ || column == Columns::kNone) return;
-  stray_range_ =
-      InputError{source_.line(), "found a value in the column " + shown(columns_[column].name) + " for a " + std::string(name_of(kind)) +
-                                     ", but only scans may use this column. If a statement changes several keys, record it as a scan "
-                                     "without a key, followed by one write or delete for each changed key"};
+  stray_range_ = InputError{line_, "found a value in the column " + shown(columns_[column].name) + " for a " + std::string(name_of(kind)) +
+                                       ", but only scans may use this column. If a statement changes several keys, record it as a scan "
+                                       "without a key, followed by one write or delete for each changed key"};
 }
 
 }  // namespace clio::table

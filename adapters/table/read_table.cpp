@@ -11,6 +11,7 @@
 #include <functional>
 #include <limits>
 #include <map>
+#include <memory>
 
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/load/moved_times.hpp"
@@ -56,6 +57,7 @@ HistoryOrErrors TableReader::read() {
       return finish();
     }
   }
+  start_saving_rows();
   source_.restart();
   while (!full() && next_row()) {
     std::string wrong = source_.fault().empty() ? read_row() : source_.fault();
@@ -181,6 +183,7 @@ bool TableReader::next_row() {
     columns_.select({});
     return false;
   }
+  line_ = source_.line();
   spellings_.apply(cells_);
   for (std::size_t i = 0; i < joins_.size(); ++i) {
     const auto [front, back, between] = joins_[i];
@@ -192,7 +195,9 @@ bool TableReader::next_row() {
   never_returned_ = end < cells_.size() && is_infinite_time(cells_[end].text);
   if (never_returned_ || (end < cells_.size() && cells_[end].text.starts_with("0001-01-01"))) cells_[end] = {};  // Go's zero time
   if (!zero_cells_.empty()) restore_zero_cells();
-  if (!columns_.rules().empty()) apply_rules();
+  if (columns_.rules().empty()) return true;
+  cells_before_rules_ = cells_;
+  apply_rules();
   return true;
 }
 
@@ -303,6 +308,11 @@ std::string TableReader::look_at_times() {
   const bool same_units = columns_[fields.front()].unit == columns_[fields.back()].unit;
   if (same_units && !spans_ && std::all_of(fields.begin(), fields.end(), [&](Field field) { return columns_[field].whole_numbers; }))
     return times_.settle();
+  if (!spans_ && joins_.empty() &&
+      std::all_of(fields.begin(), fields.end(), [&](Field field) { return columns_[field].has_uniform_dates(); })) {
+    for (const Field field : fields) times_.look(columns_[field].words.front());  // the other dates would add nothing
+    return times_.settle();
+  }
   source_.restart();
   while (next_row()) {
     for (const Field field : fields) {
@@ -407,14 +417,15 @@ void TableReader::add_events() {
     Time* time;
     ProcessId process;
   };
-  std::vector<Moment> moments;
-  moments.reserve(2 * operations_.size());
+  std::vector<Moment> moments(position_ + std::size_t{1});  // in file order, which is usually the order of the times
   for (std::size_t i = 0; i < operations_.size(); ++i) {
-    moments.push_back({events_[i].called_at, false, &operations_[i].call, operations_[i].process});
-    if (events_[i].returned_at != 0) moments.push_back({events_[i].returned_at, true, &operations_[i].response, operations_[i].process});
+    moments[events_[i].called_at] = {events_[i].called_at, false, &operations_[i].call, operations_[i].process};
+    if (events_[i].returned_at != 0)
+      moments[events_[i].returned_at] = {events_[i].returned_at, true, &operations_[i].response, operations_[i].process};
   }
+  std::erase_if(moments, [](const Moment& moment) { return moment.time == nullptr; });
   const auto earlier = [](const Moment& a, const Moment& b) { return *a.time != *b.time ? *a.time < *b.time : a.position < b.position; };
-  std::sort(moments.begin(), moments.end(), earlier);
+  if (!std::is_sorted(moments.begin(), moments.end(), earlier)) std::sort(moments.begin(), moments.end(), earlier);
   // If times go back, as in joined logs, the order of the rows may say nothing about two processes' events at one time.
   const auto ties = options_.columns.find("ties");
   const auto in_file = [](const Moment& a, const Moment& b) { return a.position < b.position; };
@@ -447,6 +458,10 @@ void TableReader::add_events() {
   if (point_) note_moved_times(moved, builder_.header());
   if (calls_) fill_calls();
   if (!errors_.empty()) return;
+  for (SavedRow& saved : saved_ ? saved_->rows() : std::span<SavedRow>()) {
+    saved.begun.call = operations_[index(saved.id)].call;
+    saved.begun.response = operations_[index(saved.id)].response;
+  }
   builder_.reserve(operations_.size());
   for (Operation& row : operations_) {
     if (row.status == Status::unknown) row.response = kNever;
@@ -581,7 +596,13 @@ void TableReader::write_notes() {
 }
 
 HistoryOrErrors read_table(Source& source, const ReadOptions& options, Header header, bool object_known) {
-  return TableReader(source, options, std::move(header), object_known).read();
+  const auto reader = std::make_shared<TableReader>(source, options, std::move(header), object_known);
+  const std::size_t earlier_doubts = options.doubts != nullptr ? options.doubts->size() : 0;
+  HistoryOrErrors history = reader->read();
+  if (!history || !reader->prepare_to_reinterpret(*history)) return history;
+  for (Doubt& doubt : std::span(*options.doubts).subspan(earlier_doubts))
+    doubt.reinterpret = [reader](const History& first, const Mapping& mapping) { return reader->reinterpret(first, mapping); };
+  return history;
 }
 
 std::optional<Object> object_shown_by(std::uint32_t kinds, bool arrays) {

@@ -60,7 +60,7 @@ std::string TableReader::value_in(std::size_t column, Spellings::Use use, ValueI
     }
     text = as_text_if_needed(text);
   }
-  if (std::string wrong = spellings_.see(Spellings::Group::values, column, text, source_.line(), use); !wrong.empty()) return wrong;
+  if (std::string wrong = spellings_.see(Spellings::Group::values, column, text, line_, use); !wrong.empty()) return wrong;
   if (std::string wrong = value(text, out); !wrong.empty()) {
     const std::string& name = columns_[column].name;
     wrong = "in the column " + shown(name) + ", " + wrong;

@@ -32,6 +32,7 @@ void TableReader::find_versions() {
 }
 
 std::string TableReader::read_version(Operation& row) {
+  if (version_columns_.empty()) return {};
   const auto of_reads = version_columns_.find("read");
   const bool has_only_read = row.kind == Kind::cas && !row.success && of_reads != version_columns_.end();
   const bool is_like_read = has_only_read && of_reads->second.front() < cells_.size() && !is_blank(cells_[of_reads->second.front()]);

@@ -89,13 +89,16 @@ bool TableReader::doubt(Operation& row, std::size_t column, Doubt::Place place, 
   auto found = std::find_if(known.begin(), known.end(), [&](const Doubt& one) { return one.word == word; });
   const bool is_rest = known.size() >= kFewWords || word.size() > kTypedBytesMax || word.find_first_of("\r\n") != std::string_view::npos;
   if (found == known.end() && is_rest) found = std::find_if(known.begin(), known.end(), [](const Doubt& one) { return one.is_rest; });
-  if (found == known.end()) found = known.insert(found, {place, columns_[column].name, std::string(word), is_rest, false, source_.line()});
+  if (found == known.end()) found = known.insert(found, {place, columns_[column].name, std::string(word), is_rest, false, line_});
   if (is_empty ? found->meanings.contains(Doubt::Meaning::fail) : !is_read && found->rows != 0 && found->only_empty_reads)
     facts |= fact::shared_word;
   ++found->rows;
   found->operations.insert(operation.empty() ? std::string(cell(Field::op).text) : operation);
   found->only_empty_reads = found->only_empty_reads && is_empty;
   add_meanings(facts, *found);
+  if (found->is_in_results()) return true;
+  is_row_doubted_ = true;
+  doubts_a_result_ = doubts_a_result_ || cell(Field::result).text == word;
   return true;
 }
 
@@ -145,7 +148,7 @@ void TableReader::read_other_cells(Operation& row, bool told) {
       columns_.use(c);
       continue;
     }
-    if (reads(row.kind) && truth_of(cells_[c]) == false && names::hints_at_presence(columns_[c].name)) {
+    if (other.may_show_presence && reads(row.kind) && truth_of(cells_[c]) == false) {
       doubt(row, c, Doubt::Place::other, fact::not_found);
       continue;
     }
@@ -168,6 +171,7 @@ void TableReader::find_other_columns() {
     if ((!is_level && std::count(unknown_.begin(), unknown_.end(), c) == 0) || names_.part_of_scan(column.name)) continue;
     OtherColumn other{c, names::hints_at_effect(column.name), names::hints_at_outcomes(column.name),
                       names::hints_at_error_code(column.name)};
+    other.may_show_presence = names::hints_at_presence(column.name);
     const bool has_many_words = column.words.size() > kFewWords && (2 * column.filled > columns_.rows() || column.more);
     const bool is_measure = !column.letters && !column.repeats && column.filled == columns_.rows();
     const bool is_label = columns_.rows() > 1 && column.filled == columns_.rows() && column.words.size() == 1;

@@ -29,8 +29,10 @@ struct Cell {
 
 /// True if the cell is empty or contains a spelling of null, such as null, None, NaN, N/A or \N.
 [[nodiscard]] inline bool is_blank(const Cell& cell) {
-  return cell.text.empty() ||
-         (cell.text.size() <= 9 && std::string_view("nN#<(\\[u").find(cell.text.front()) != std::string_view::npos && says_blank(cell));
+  if (cell.text.empty()) return true;
+  const char first = cell.text.front();
+  const bool may_be_null = first == 'n' || first == 'N' || first == '#' || first == '<' || first == '(' || first == '\\' || first == '[';
+  return (may_be_null || (first == 'u' && cell.text.size() == 9)) && says_blank(cell);
 }
 
 /// The rows of a table file, independent of the file's syntax. read_table() makes several passes over them.
@@ -63,7 +65,7 @@ class Source {
 /// is the file's metadata, and `object_known` is true if the metadata specifies the object type. Anything that is skipped or reinterpreted
 /// is recorded as a note in the history's header.
 ///
-/// Cost: two passes over the rows, and more for some tables, such as those with non-integer times or with words in the result column. Only
+/// Cost: two passes over the rows, and more for some tables, such as those with decimal times or with words in the result column. Only
 /// the history is kept in memory, plus a temporary copy of each operation if the rows are events.
 [[nodiscard]] HistoryOrErrors read_table(Source& source, const ReadOptions& options, Header header = {}, bool object_known = false);
 

@@ -17,6 +17,7 @@
 #include "adapters/table/cells.hpp"
 #include "adapters/table/columns.hpp"
 #include "adapters/table/doubts.hpp"
+#include "adapters/table/saved_rows.hpp"
 #include "adapters/table/skipped_lines.hpp"
 #include "adapters/table/spellings.hpp"
 #include "adapters/table/statements.hpp"
@@ -66,8 +67,8 @@ class TableReader {
         options_(options),
         object_known_(object_known),
         names_(options),
-        columns_(options, names_),
-        spellings_(options, names_, columns_),
+        columns_(options_, names_),
+        spellings_(options_, names_, columns_),
         builder_(std::move(header)) {
     if (!options.object) return;
     builder_.header().object = Object::user;
@@ -77,6 +78,10 @@ class TableReader {
   }
 
   HistoryOrErrors read();
+  /// Returns false if the table must be read again for each meaning of a value. `history` is the result of read().
+  bool prepare_to_reinterpret(const History& history);
+  /// Implements Doubt::reinterpret. Does not use the Source, which may be gone. Precondition: prepare_to_reinterpret() returned true.
+  HistoryOrErrors reinterpret(const History& first, const std::vector<std::pair<std::string, std::string>>& mapping);
 
  private:
   static constexpr std::size_t kFewWords = 8;
@@ -89,6 +94,7 @@ class TableReader {
     bool counts_effects = false, holds_outcomes = false, holds_codes = false;  ///< guessed from the column's name
     /// True if the column probably contains no outcomes, because it has either many different values or the same value in every row.
     bool is_data = false;
+    bool may_show_presence = false;  ///< guessed from the column's name, such as "found"
     /// Caches what each value in the column suggests about the outcome (Facts in doubt_rules.hpp), or nullopt if the value means success.
     Memo<std::uint32_t> facts = {};
   };
@@ -141,6 +147,8 @@ class TableReader {
   std::string read_event();
   std::string begin(Operation& row);
   std::string finish_event(std::size_t position, const Operation& event);
+  std::string read_ending(Operation& row);
+  std::string read_response(Operation& row);
   std::string read_kind(Operation& row);
   std::string read_times(Operation& row);
   std::string read_span(Operation& row);
@@ -192,6 +200,12 @@ class TableReader {
   std::string read_process(Operation& row);
   std::string read_key(Value& name) const;
 
+  // Other meanings of unrecognised values (reinterpret.cpp).
+  void start_saving_rows();
+  std::string read_and_save_ending(Operation& row, std::size_t position);
+  void use_options(ReadOptions options);
+  std::string read_saved_row(const SavedRow& saved, Operation& row);
+
   // After the rows.
   void add_events();
   void settle_object();
@@ -207,7 +221,7 @@ class TableReader {
   [[nodiscard]] std::string read_as() const;
 
   [[nodiscard]] const Cell& cell(Field field) const {
-    static const Cell kMissing;
+    static constexpr Cell kMissing;
     const std::size_t column = columns_.of(field);
     return column < cells_.size() ? cells_[column] : kMissing;
   }
@@ -234,7 +248,7 @@ class TableReader {
   HistoryOrErrors finish();
 
   Source& source_;
-  const ReadOptions& options_;
+  ReadOptions options_;
   bool object_known_;
   Names names_;
   Columns columns_;
@@ -243,6 +257,7 @@ class TableReader {
   Times times_;
   HistoryBuilder builder_;
   std::vector<Cell> cells_;
+  std::size_t line_ = 0;  ///< of the row that next_row() read
   std::vector<InputError> errors_;
   Memo<Kind> kinds_known_;
   Memo<Outcome> outcomes_, statuses_;
@@ -319,6 +334,10 @@ class TableReader {
   std::optional<Value> ruled_answer_;  ///< the result that a --columns rule assigns to the current row
   std::vector<OtherColumn> other_columns_;
   std::map<std::tuple<std::size_t, Doubt::Place, bool>, std::vector<Doubt>> doubts_;  ///< keyed by column, place and suggests_outcome
+  std::optional<SavedRows> saved_;                                                    ///< nullopt if reinterpret() cannot be used
+  std::vector<Cell> cells_before_rules_;
+  bool is_row_doubted_ = false;
+  bool doubts_a_result_ = false;  ///< an unrecognised error is also a result, so its meaning affects how all results are read
 
   // For user-defined objects.
   /// True if an update's result "OK" means success, not a returned string. Set for Lua objects that mimic a built-in object.

@@ -3,7 +3,7 @@
 // The idea: a number is read as its decimal digits, never as a double, and all numbers of a file are scaled by the same power of ten, which
 // no digit of theirs needs more of; so order and equality are those of the texts. A date is a row of numbers and words, and each finds its
 // place by what stands around it: 2024-05-01, 1 May 2024 and 05/01/2024 take the same path.
-// Cost: some 20 ns a whole number, some 100 ns a date.
+// Cost: some 20 ns a whole number, some 20 ns an ISO 8601 date, some 200 ns another date.
 // Tested by tests/adapters/times_test.cpp.
 #include "adapters/table/times.hpp"
 
@@ -406,9 +406,54 @@ class DateReader {
   std::size_t parts_ = 0;
 };
 
+struct IsoDate {
+  std::int64_t time = 0;  ///< in nanoseconds since 1970
+  TimeForm form = TimeForm::other;
+};
+
+/// Returns the number that two characters spell, or a negative number.
+int two_digits(std::string_view text, std::size_t at) {
+  return is_digit(text[at]) && is_digit(text[at + 1]) ? (text[at] - '0') * 10 + (text[at + 1] - '0') : -1;
+}
+
+/// The fast path for the usual form of a date. It leaves everything unusual, such as a leap second, to DateReader.
+IsoDate iso_date(std::string_view text) {
+  constexpr std::size_t kBytesToSeconds = 19;
+  if (text.size() < kBytesToSeconds || text[4] != '-' || text[7] != '-' || (text[10] != 'T' && text[10] != ' ')) return {};
+  const int century = two_digits(text, 0), year = two_digits(text, 2), month = two_digits(text, 5), day = two_digits(text, 8);
+  const int hours = two_digits(text, 11), minutes = two_digits(text, 14), seconds = two_digits(text, 17);
+  if (text[13] != ':' || text[16] != ':' || (year | month | day | hours | minutes | seconds) < 0) return {};
+  const std::chrono::year_month_day date(std::chrono::year(century * 100 + year), std::chrono::month(static_cast<unsigned>(month)),
+                                         std::chrono::day(static_cast<unsigned>(day)));
+  if (century < 19 || century > 21 || !date.ok() || hours > 23 || minutes > 59 || seconds > 59) return {};
+  std::int64_t time = std::chrono::sys_days(date).time_since_epoch().count() * kDay + ((hours * 60LL + minutes) * 60 + seconds) * kSecond;
+  text.remove_prefix(kBytesToSeconds);
+  if (text.size() > 1 && text[0] == '.' && is_digit(text[1])) {
+    std::int64_t fraction = 0;
+    std::size_t at = 1;
+    for (; at < text.size() && at <= kDecimalsMax && is_digit(text[at]); ++at) fraction = fraction * 10 + (text[at] - '0');
+    time += fraction * static_cast<std::int64_t>(eight_digits::kPowers[kDecimalsMax + 1 - at]);
+    text.remove_prefix(at);
+  }
+  if (text.empty()) return {time, TimeForm::iso_without_zone};
+  if (text == "Z") return {time, TimeForm::iso_with_zone};
+  if (text.size() != 6 || (text[0] != '+' && text[0] != '-') || text[3] != ':') return {};
+  const int zone_hours = two_digits(text, 1), zone_minutes = two_digits(text, 4);
+  if ((zone_hours | zone_minutes) < 0 || zone_hours > 17 || zone_minutes > 59) return {};
+  return {time - (text[0] == '-' ? -1 : 1) * (zone_hours * 60LL + zone_minutes) * 60 * kSecond, TimeForm::iso_with_zone};
+}
+
 }  // namespace
 
+TimeForm form_of_time(std::string_view text) { return iso_date(text).form; }
+
 bool Times::look(std::string_view text, std::optional<int> unit) {
+  if (const IsoDate iso = iso_date(text); iso.form != TimeForm::other) {
+    dates_ = seconds_ = days_given_ = true;
+    (iso.form == TimeForm::iso_with_zone ? zones_ : no_zones_) = true;
+    time_decimals_ = std::max(time_decimals_, decimals_of_seconds(iso.time));
+    return true;
+  }
   std::string plain;
   text = as_typed(text, plain);
   const std::size_t point = text.find('.');
@@ -546,6 +591,7 @@ std::optional<Time> Times::of(std::string_view text, std::optional<int> unit) co
     const std::optional<Decimal> number = number_of(text, unit);
     return number ? scaled(*number, power()) : std::nullopt;
   }
+  if (const IsoDate iso = iso_date(text); iso.form != TimeForm::other) return iso.time;
   const std::optional<Date> date = DateReader(without_blanks(text)).read();
   if (!date) return std::nullopt;
   if (!date->day_given) return date->time;

@@ -10,6 +10,12 @@
 
 namespace clio::table {
 
+enum class TimeForm : std::uint8_t { other, iso_with_zone, iso_without_zone };
+
+/// Recognises valid dates such as 2024-05-31T12:00:00.25Z. Times::look() learns the same from all dates that have one of the two ISO forms,
+/// except for the number of decimals, which only Times::rounding() needs.
+[[nodiscard]] TimeForm form_of_time(std::string_view text);
+
 /// Parses timestamps: integers and decimals in any unit, and dates with a time of day in the common formats, with or without a time zone.
 /// All times in a file are converted to integers on a common scale, preserving their order. If the integers cannot hold all digits, times
 /// that are close together may become equal, but they are never reordered.

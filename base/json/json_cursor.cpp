@@ -1,5 +1,8 @@
 #include "base/json/json_cursor.hpp"
 
+#include <bit>
+#include <cstring>
+
 #include "base/text/digits.hpp"
 #include "base/text/line_cursor.hpp"
 
@@ -24,7 +27,15 @@ std::optional<Value> JsonCursor::integer() {
 std::optional<std::string_view> JsonCursor::plain_string() {
   if (next() != '"') return std::nullopt;
   const std::string_view rest = lexer_.text_.substr(lexer_.at_ + 1);
+  constexpr std::uint64_t kOnes = 0x0101010101010101u, kHighest = 0x8080808080808080u;
+  const auto below = [](std::uint64_t bytes, unsigned limit) { return (bytes - kOnes * limit) & ~bytes & kHighest; };  // exact for the lowest such byte
   std::size_t size = 0;
+  for (std::uint64_t ends = 0; std::endian::native == std::endian::little && ends == 0 && rest.size() - size >= 8;) {
+    std::uint64_t bytes = 0;
+    std::memcpy(&bytes, rest.data() + size, 8);
+    ends = below(bytes ^ (kOnes * '"'), 1) | below(bytes ^ (kOnes * '\\'), 1) | below(bytes, 0x20);
+    size += static_cast<std::size_t>(std::countr_zero(ends)) / 8;
+  }
   while (size < rest.size() && rest[size] != '"' && rest[size] != '\\' && static_cast<unsigned char>(rest[size]) >= 0x20) ++size;
   if (size == rest.size() || rest[size] != '"') return std::nullopt;
   lexer_.at_ += size + 2;

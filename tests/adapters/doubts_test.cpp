@@ -1,11 +1,16 @@
 // No verdict rests unseen on a word that Clio does not know.
+#include "adapters/table/doubts.hpp"
+
 #include <gtest/gtest.h>
 
 #include <random>
+#include <sstream>
 #include <string>
 #include <vector>
 
 #include "adapters/load/weighing.hpp"
+#include "adapters/table/advice.hpp"
+#include "adapters/table/table.hpp"
 #include "tests/adapters/asked_tables.hpp"
 
 namespace clio::test {
@@ -146,6 +151,57 @@ TEST(UnknownWords, NeverChangeAVerdictWithoutBeingNamed) {
     ASSERT_TRUE(after.says(word)) << "seed " << seed << "\n" << names << changed << after.verdict << ": " << after.said;
   }
   EXPECT_GT(changes, 200U);
+}
+
+/// Returns a log with unrecognised values in the columns of errors, statuses and others, in one or in two rows for each operation.
+std::string random_log(std::mt19937& random) {
+  const auto one_of = [&](const std::vector<std::string>& words) { return words[random() % words.size()]; };
+  const bool has_events = random() % 2 == 0, has_status = random() % 2 == 0;
+  std::string log =
+      std::string(has_events ? "time,type" : "start,end") + ",client,op,key,value,err,colour" + (has_status ? ",status\n" : "\n");
+  for (int i = 0; i < 8; ++i) {
+    const std::string op = one_of({"get", "put"}), value = one_of({"1", "2", "v"}), time = std::to_string(i);
+    const std::string who = ",c" + std::to_string(i) + ",", key = one_of({",x,", ",y,"});
+    if (has_events) log += time + ",invoke" + who + op + key + (op == "put" ? value : "") + ",," + (has_status ? ",\n" : "\n");
+    log += has_events ? std::to_string(i + 1) + ",ok" : time + "," + one_of({"", std::to_string(i + 1), std::to_string(i + 3)});
+    log += who + (has_events ? one_of({op, ""}) : op) + key + (op == "put" ? value : one_of({value, ""}));
+    log += "," + one_of({"", "", "", "Z7", "ErrNoKey", "went away"}) + "," + one_of({"", "teal", "red"});
+    log += has_status ? "," + one_of({"ok", "ok", "timeout", "fail", "Q9"}) + "\n" : "\n";
+  }
+  return log;
+}
+
+std::string operations_in(const HistoryOrErrors& history) {
+  if (!history) return "rejected";
+  std::ostringstream text;
+  (void)format_named("native")->write(*history, text, {});
+  return text.str();
+}
+
+TEST(UnknownWords, AreReinterpretedAsIfTheFileWereReadAgain) {
+  std::size_t compared = 0;
+  for (unsigned seed = 0; seed < 300; ++seed) {
+    std::mt19937 random(seed);
+    const std::string log = random_log(random);
+    std::vector<table::Doubt> doubts, others;
+    ReadOptions options = typed_options(seed % 3 == 0 ? "no=ErrNoKey" : "process=client");
+    options.asked = ReadOptions::Asked{};
+    options.doubts = &doubts;
+    const auto first = load_bytes("t", log, options);
+    if (!first) continue;
+    options.doubts = &others;
+    for (const table::Doubt& doubt : doubts) {
+      ASSERT_TRUE(doubt.reinterpret) << log;
+      for (const table::Doubt::Meaning meaning : doubt.meanings) {
+        const table::Mapping mapping = doubt.mapping(meaning);
+        auto again = load_bytes("t", log, table::with_mapping(options, mapping));
+        const std::string expected = again ? operations_in(std::move(again->history)) : "rejected";
+        ASSERT_EQ(operations_in(doubt.reinterpret(first->history, mapping)), expected) << log << table::mapping_text(options, mapping);
+        compared += again ? 1 : 0;
+      }
+    }
+  }
+  EXPECT_GT(compared, 1000U);
 }
 
 }  // namespace

@@ -109,5 +109,19 @@ TEST(Times, RefuseWhatCannotBeTold) {
     EXPECT_FALSE(Times().look(text)) << text;
 }
 
+TEST(IsoDates, MeanTheSameOnTheFastPath) {
+  for (const std::string day : {"1899-12-31", "1969-12-31", "2024-02-29", "2023-02-29", "2199-12-31", "2024-13-01", "20x4-01-01"}) {
+    for (const std::string time : {"T00:00:00", " 23:59:59.5", "T12:34:60", "T01:02:03.123456789", "T01:02:03.1234567891", "T01:02:03."}) {
+      for (const std::string zone : {"", "Z", "+05:30", "-17:59", "+18:01", "+0100", "+01:x0"}) {
+        const std::string date = std::string(day).append(time).append(zone), general = date + " m=+1";  // Go's suffix is ignored
+        EXPECT_EQ(form_of_time(general), TimeForm::other);
+        EXPECT_EQ(read_times({date}).times, read_times({general}).times) << date;
+      }
+    }
+  }
+  EXPECT_EQ(form_of_time("2024-05-31T12:00:00.25Z"), TimeForm::iso_with_zone);
+  EXPECT_EQ(form_of_time("2024-05-31 12:00:00"), TimeForm::iso_without_zone);
+}
+
 }  // namespace
 }  // namespace clio::table

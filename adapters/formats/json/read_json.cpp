@@ -191,7 +191,7 @@ class JsonSource : public table::Source {
         return refuse("found more than " + std::to_string(kColumnsMax) + " different fields; expected operations to share the same fields");
       expected = *column + 1;
       if (!cursor_.take(':')) return wrong("\":\" after a field name");
-      if (row.cells.size() <= *column) row.cells.resize(*column + 1);
+      while (row.cells.size() <= *column) row.cells.emplace_back();
       if (row.cells[*column].type != Cell::Type::missing)
         return refuse("found the field " + table::shown(name) + " more than once in one object; expected each field once");
       if (!read_member(row, *column)) return false;
