@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <cstdio>
 #include <string_view>
+#include <vector>
 
 #include "checker/history/user_object.hpp"
 
@@ -13,8 +14,9 @@ namespace {
 
 class Hash {
  public:
-  void take(std::string_view text) {
-    for (const char letter : text) hash_ = (hash_ ^ static_cast<unsigned char>(letter)) * 0x100000001b3;
+  void take(std::initializer_list<std::string_view> texts) {
+    for (const std::string_view text : texts)
+      for (const char letter : text) hash_ = (hash_ ^ static_cast<unsigned char>(letter)) * 0x100000001b3;
   }
   [[nodiscard]] std::string digits() const {
     char digits[17];
@@ -30,18 +32,19 @@ class Hash {
 
 std::string digest(const History& h) {
   Hash hash;
-  hash.take(std::string(object_name(h.header())) + (h.timed() ? " timed " : " ") + (h.transactional() ? "transactions " : ""));
-  if (h.header().user) hash.take(h.header().user->source());
-  hash.take(std::to_string(h.header().clock_uncertainty));
+  hash.take({object_name(h.header()), h.timed() ? " timed " : " ", h.transactional() ? "transactions " : ""});
+  if (h.header().user) hash.take({h.header().user->source()});
+  hash.take({std::to_string(h.header().clock_uncertainty)});
+  std::vector<std::string> processes, keys;
+  for (std::size_t i = 0; i < h.process_count(); ++i) processes.push_back(h.process_name(id_at<ProcessId>(i)).to_json());
+  for (std::size_t i = 0; i < h.key_count(); ++i) keys.push_back(h.key_name(id_at<KeyId>(i)).to_json());
   for (std::size_t i = 0; i < h.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    hash.take("\n" + std::string(name_of(h.kind(op))) + " " + std::string(name_of(h.status(op))) + (h.success(op) ? " " : " no "));
-    hash.take(std::to_string(index(h.transaction(op))));
-    hash.take(" " + h.process_name(h.process(op)).to_json());
-    hash.take(" " + h.key_name(h.key(op)).to_json());
-    for (const ValueId value : {h.value(op), h.expected(op), h.initial(h.key(op))}) hash.take(" " + h.value_at(value).to_json());
-    if (h.timed()) hash.take(" " + std::to_string(h.call(op)) + " " + std::to_string(h.response(op)));
-    if (h.header().version_order && h.version(op) && !h.shares_version(op)) hash.take(" version " + version_text(h.header(), *h.version(op)));
+    hash.take({"\n", name_of(h.kind(op)), " ", name_of(h.status(op)), h.success(op) ? " " : " no ", std::to_string(index(h.transaction(op)))});
+    hash.take({" ", processes[index(h.process(op))], " ", keys[index(h.key(op))]});
+    for (const ValueId value : {h.value(op), h.expected(op), h.initial(h.key(op))}) hash.take({" ", value == kNull ? "null" : h.value_at(value).to_json()});
+    if (h.timed()) hash.take({" ", std::to_string(h.call(op)), " ", std::to_string(h.response(op))});
+    if (h.header().version_order && h.version(op) && !h.shares_version(op)) hash.take({" version ", version_text(h.header(), *h.version(op))});
   }
   return hash.digits();
 }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <unordered_map>
 
 #include "checker/history/as_built_in.hpp"
 #include "checker/history/final_reads.hpp"
@@ -16,7 +17,8 @@ constexpr ValueId kAbsent{0}, kPresent{1};  // of a set's element
 
 }  // namespace
 
-Footprints::Footprints(const History& h, Options options) : history(h), built_in(as_built_in(h)), unit_of(h.size(), kNone), options_(options) {
+Footprints::Footprints(const History& h, Options options) : history(h), built_in(as_built_in(h)), unit_of(h.size(), kNone), options_(options), cell_of_key_(h.key_count(), kNone) {
+  units.reserve(h.transaction_count());
   const bool lists = h.object() == Object::list, sets = h.object() == Object::set;
   if (!lists && !sets && h.object() != Object::register_) sourceless = "the results of a " + std::string(name_of(h.object())) + " do not reveal which operations they saw";
   for (std::size_t i = 0; i < h.size(); ++i) {
@@ -49,7 +51,7 @@ void Footprints::order_sessions() {
   const auto called = [&](Index unit) { return history.timed() ? history.call(units[unit].first) : Time{}; };
   for (auto& [process, session] : sessions) {
     std::stable_sort(session.begin(), session.end(), [&](Index a, Index b) { return called(a) < called(b); });
-    std::map<KeyId, Index> last;
+    std::unordered_map<KeyId, Index> last;
     for (Index rank = 0; rank < session.size(); ++rank) {
       Unit& unit = units[session[rank]];
       Index& previous = last.try_emplace(options_.sessions_of_keys ? history.key(unit.first) : KeyId{}, kNone).first->second;
@@ -160,7 +162,6 @@ void Footprints::forget() {
     unit.writes.clear();
   }
   readings.clear();
-  reading_of.clear();
   cells.clear();
 }
 
@@ -191,16 +192,28 @@ void Footprints::compare_lists(Index cell, const std::vector<Index>& reads) {
 }
 
 void Footprints::add(Reading reading) {
-  const Index number = static_cast<Index>(readings.size());
-  units[reading.unit].readings.push_back(number);
-  reading_of.try_emplace({reading.op, reading.element}, number);
+  units[reading.unit].readings.push_back(static_cast<Index>(readings.size()));
   readings.push_back(std::move(reading));
 }
 
 Footprints::Index Footprints::cell(KeyId key, ValueId element) {
-  const Index cell = cell_of_.try_emplace({key, element}, static_cast<Index>(cells.size())).first->second;
-  cells.resize(cell_of_.size());
+  Index& cell = element == kNull ? cell_of_key_[index(key)] : cell_of_element_.try_emplace({key, element}, kNone).first->second;
+  if (cell == kNone) cell = static_cast<Index>(cells.size());
+  if (cell == cells.size()) cells.emplace_back();
   return cell;
+}
+
+/// A unit's readings are sorted by operation and element, except that a wrong read of a set ends with one more reading.
+Footprints::Index Footprints::reading_of(OpId op, ValueId element) const {
+  if (index(op) >= unit_of.size() || unit_of[index(op)] == kNone) return kNone;
+  const std::vector<Index>& own = units[unit_of[index(op)]].readings;
+  const auto end = std::partition_point(own.begin(), own.end(), [&](Index r) { return readings[r].op <= op; });
+  if (end == own.begin()) return kNone;
+  const auto found = std::partition_point(own.begin(), end - 1, [&](Index r) { return readings[r].op < op || readings[r].element < element; });
+  for (const Index r : {*found, *(end - 1)}) {
+    if (readings[r].op == op && readings[r].element == element) return r;
+  }
+  return kNone;
 }
 
 std::vector<OpId> Footprints::operations(Index unit) const {

@@ -64,11 +64,10 @@ struct Footprints {
   /// Whether the unit (kNone: the initial value) holds what the reading returned.
   [[nodiscard]] bool may_read(Index reading, Index source) const;
   [[nodiscard]] std::vector<OpId> operations(Index unit) const;
+  /// Returns the operation's first reading of this element (kNull unless the object is a set), or kNone.
+  [[nodiscard]] Index reading_of(OpId op, ValueId element) const;
   /// Of a register's operation, or kNone if nothing reads or writes its key.
-  [[nodiscard]] Index cell_of(OpId op) const {
-    const auto found = cell_of_.find({history.key(op), kNull});
-    return found == cell_of_.end() ? kNone : found->second;
-  }
+  [[nodiscard]] Index cell_of(OpId op) const { return cell_of_key_[index(history.key(op))]; }
   [[nodiscard]] KeyId key(Index unit) const { return history.key(units[unit].first); }
   [[nodiscard]] Index process(Index unit) const { return static_cast<Index>(history.process(units[unit].first)); }
 
@@ -79,7 +78,6 @@ struct Footprints {
   std::vector<Unit> units;
   std::vector<Index> unit_of;  // by operation
   std::vector<Reading> readings;
-  std::map<std::pair<OpId, ValueId>, Index> reading_of;  // by operation and element
   std::vector<Cell> cells;
 
  private:
@@ -94,7 +92,8 @@ struct Footprints {
   Index cell(KeyId key, ValueId element = kNull);
 
   Options options_;
-  std::map<std::pair<KeyId, ValueId>, Index> cell_of_;
+  std::vector<Index> cell_of_key_;                                  // the cell without an element
+  std::map<std::pair<KeyId, ValueId>, Index> cell_of_element_;
   std::map<KeyId, std::set<ValueId>> elements_;                     // sets: all that were added, removed or asked for
   std::map<std::pair<KeyId, ValueId>, std::vector<OpId>> appends_;  // lists
   std::map<std::pair<Index, Index>, std::vector<OpId>> appended_;   // lists: by unit and cell

@@ -71,8 +71,8 @@ std::string execution_lines(const Facts& facts, const verify::Execution& executi
   std::vector<std::string> units;  // their names, each after a space
   for (const verify::Unit& unit : facts.units) units.push_back(" " + std::to_string(index(unit.first)));
   std::string text;
-  for (const auto& [reading, source] : execution.source) {
-    text += "source " + reading_name(facts, reading) + (source == kNone ? " initial" : units[source]) + '\n';
+  for (Index reading = 0; reading < execution.source.size(); ++reading) {
+    if (const std::optional<Index> source = execution.source[reading]) text.append("source ").append(reading_name(facts, reading)).append(*source == kNone ? " initial" : units[*source]) += '\n';
   }
   std::vector<std::string> views(execution.orders.size());
   for (const auto& [view, order] : execution.order_of) {

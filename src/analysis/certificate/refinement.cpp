@@ -54,6 +54,7 @@ Refinement::Answer Refinement::run() try {
     bool broken = take_in_overwriters();
     if (order_by_versions()) continue;
     execution_ = {};
+    execution_.source.resize(facts_.readings.size());
     for (const Index view : views_) {
       if (budget_.spent_now()) return Answer::spent;
       broken = refine(view) || broken;

@@ -25,7 +25,7 @@ using verify::Execution;
 using verify::Facts;
 using verify::Index;
 using verify::kNone;
-using Sources = std::map<Index, Index>;  // by reading
+using Sources = std::vector<std::optional<Index>>;  // by reading
 
 bool serial(const Model& model) { return model.agreed_by == Agreement::everyone && model.sees == Visibility::arbitrated_before; }
 
@@ -36,7 +36,7 @@ std::vector<Index> units_of(const Facts& facts, std::span<const OpId> witness) {
 }
 
 Sources last_writes(const Facts& facts, const std::vector<Index>& order) {
-  Sources sources;
+  Sources sources(facts.readings.size());
   std::vector<Index> last(facts.cells.size(), kNone);
   for (const Index u : order) {
     for (const Index r : facts.units[u].readings) sources[r] = last[facts.readings[r].cell];
@@ -54,7 +54,7 @@ std::optional<Sources> sources_among(const Facts& facts, const std::vector<bool>
     if (!effective[u]) continue;
     for (const auto& [cell, value] : facts.units[u].writes) writers[{cell, value}].push_back(u);
   }
-  Sources sources;
+  Sources sources(facts.readings.size());
   for (Index r = 0; r < facts.readings.size(); ++r) {
     stop_if_spent(&budget);
     const verify::Reading& reading = facts.readings[r];
@@ -92,7 +92,9 @@ std::optional<Execution> in_one_order(const Facts& facts, const Model& by, std::
     execution.order_of[view] = execution.orders.size() - 1;
   };
   if (facts.row.agreed == verify::Row::everyone) give_order(0);
-  for (const auto& [reading, source] : execution.source) give_order(facts.view_of(reading));
+  for (Index reading = 0; reading < facts.readings.size(); ++reading) {
+    if (execution.source[reading]) give_order(facts.view_of(reading));
+  }
   return execution;
 }
 
@@ -104,11 +106,13 @@ std::optional<Execution> in_process_orders(const BaseRelations& relations, const
   Execution execution{.source = *std::move(sources)};
   ViewWitness witness;
   witness.sources.assign(facts.history.size(), kNoOp);
-  for (const auto& [reading, source] : execution.source) {
+  for (Index reading = 0; reading < facts.readings.size(); ++reading) {
+    const Index source = execution.source[reading].value_or(kNone);
     if (source != kNone) witness.sources[index(facts.readings[reading].op)] = facts.units[source].first;
   }
   std::map<Index, std::size_t> of_process;
-  for (const auto& [reading, source] : execution.source) {
+  for (Index reading = 0; reading < facts.readings.size(); ++reading) {
+    if (!execution.source[reading]) continue;
     const Index process = facts.process(facts.readings[reading].unit);
     const auto [known, added] = of_process.try_emplace(process, execution.orders.size());
     execution.order_of[facts.view_of(reading)] = known->second;

@@ -42,7 +42,7 @@ struct View {
   Index past_of = kNone;
   std::map<Index, Index> last_in_past = {};
 
-  void look(std::vector<Index> readings) {
+  void look(const std::vector<Index>& readings) {
     for (Index i = 0; i < order.size(); ++i) {
       require(place[order[i]] == kNone && f.ordered(view, order[i]), "an order contains a duplicate or an operation that does not belong in it");
       place[order[i]] = i;
@@ -55,18 +55,19 @@ struct View {
       for (std::size_t i = 0; i < f.cells[cell].version.size(); ++i)
         require(i < writers[cell].size() && order[writers[cell][i]] == f.cells[cell].version[i], "the certificate's order contradicts the order of elements in a list read");
     if (f.follows_versions()) steps.take(f.readings.size() + order.size()), require_versions(f, f.marks(source), &place);
-    const auto in_session = [&](Index r) { return std::tuple(f.process(f.readings[r].unit), f.units[f.readings[r].unit].rank, r); };
-    std::sort(readings.begin(), readings.end(), [&](Index a, Index b) { return in_session(a) < in_session(b); });
-    for (const Index r : readings) look_at_reading(r);
+    std::vector<std::tuple<Index, Index, Index>> in_sessions;
+    for (const Index r : readings) in_sessions.emplace_back(f.process(f.readings[r].unit), f.units[f.readings[r].unit].rank, r);
+    std::sort(in_sessions.begin(), in_sessions.end());
+    for (const auto& [process, rank, r] : in_sessions) look_at_reading(r);
   }
 
   void look_at_real_time() const {
     const Time uncertainty = f.history.header().clock_uncertainty;
-    std::map<KeyId, Time> first_response;  // of what comes later
+    std::vector<Time> first_response(f.history.key_count(), kNever);  // of what comes later
     for (std::size_t i = order.size(); i-- > 0;) {
       const Unit& unit = f.units[order[i]];
       const Time response = f.history.response(unit.first);
-      Time& first = first_response.try_emplace(f.row.per_key ? f.key(order[i]) : KeyId{}, kNever).first->second;
+      Time& first = first_response[f.row.per_key ? index(f.key(order[i])) : 0];
       require(first == kNever || first >= f.history.call(unit.first), "an order contradicts real time");
       if (unit.ok && response <= kNever - uncertainty) first = std::min(first, response + uncertainty);
     }
@@ -187,13 +188,11 @@ void require_satisfied(const Facts& f, const Execution& execution, Steps& steps)
   for (Index r = 0; r < f.readings.size(); ++r) {
     const Reading& reading = f.readings[r];
     if (!effective[reading.unit]) continue;
-    const auto named = execution.source.find(r);
-    const bool has_source = named != execution.source.end();
-    if (has_source) source[r] = named->second;
+    source[r] = execution.source.at(r).value_or(kNone);
     const bool possible = f.may_be_source(r, source[r]) && (source[r] == kNone || effective[source[r]]);
-    std::string wrong = !reading.wrong.empty() ? reading.wrong : !has_source ? "it has no \"source\" line" : possible ? "" : "it cannot have read from the stated source";
+    std::string wrong = !reading.wrong.empty() ? reading.wrong : !execution.source[r] ? "it has no \"source\" line" : possible ? "" : "it cannot have read from the stated source";
     if (wrong.empty() && f.own_future(r, source[r])) wrong = "it would read from a later write of its own process";
-    require(wrong.empty(), "operation " + std::to_string(index(reading.op)) + " cannot be explained: " + wrong);
+    if (!wrong.empty()) require(false, "operation " + std::to_string(index(reading.op)) + " cannot be explained: " + wrong);
     group_of(f.view_of(r)).push_back(r);
   }
   if (!f.by_version.empty()) require_versions(f, f.marks(source), nullptr);

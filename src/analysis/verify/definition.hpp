@@ -104,7 +104,7 @@ void require_versions(const Facts& facts, const std::vector<Mark>& marks, const 
 
 /// What a certificate says that happened: sources by reading, orders of units by view. An unknown unit took effect where it stands in an order.
 struct Execution {
-  std::map<Index, Index> source;
+  std::vector<std::optional<Index>> source;  ///< has an entry for each reading
   std::vector<std::vector<Index>> orders;
   std::map<Index, std::size_t> order_of;  ///< by view; several views may share an order
 };

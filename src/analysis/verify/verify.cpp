@@ -21,7 +21,6 @@
 
 #include <array>
 #include <charconv>
-#include <new>
 
 #include "checker/history/digest.hpp"
 #include "checker/history/plain_lists.hpp"
@@ -114,7 +113,7 @@ Number number(std::string_view word) {
 
 class Reader {
  public:
-  Reader(const History& history, const Row& row, Steps& steps) : f_(history, row, steps), steps_(steps) {}
+  Reader(const History& history, const Row& row, Steps& steps) : f_(history, row, steps), steps_(steps) { execution_.source.resize(f_.readings.size()); }
 
   [[nodiscard]] bool needs_lines() const { return !f_.plain_lists() && !f_.has_version_conflict; }
   void execution_line(std::string_view kind, std::string_view words) {
@@ -161,10 +160,11 @@ class Reader {
   using Atom = std::array<Index, 4>;
   /// Whether real time leaves two successive operations of a process unordered. If not, the orders of the keys can always be merged.
   bool some_touch() const {
-    std::map<std::pair<Index, Index>, Index> in_sessions;
-    for (Index u = 0; u < f_.units.size(); ++u) in_sessions[{f_.process(u), f_.units[u].rank}] = u;
-    const auto touch = [&](const auto& a, const auto& b) { return f_.session_ordered(a.second, b.second) && !f_.real_time_ordered(a.second, b.second); };
-    return std::adjacent_find(in_sessions.begin(), in_sessions.end(), touch) != in_sessions.end();
+    std::vector<std::vector<Index>> sessions(f_.history.process_count());
+    for (Index u = 0; u < f_.units.size(); ++u) sessions[f_.process(u)].push_back(kNone);
+    for (Index u = 0; u < f_.units.size(); ++u) sessions[f_.process(u)][f_.units[u].rank] = u;
+    const auto touch = [&](Index a, Index b) { return f_.session_ordered(a, b) && !f_.real_time_ordered(a, b); };
+    return std::any_of(sessions.begin(), sessions.end(), [&](const auto& units) { return std::adjacent_find(units.begin(), units.end(), touch) != units.end(); });
   }
   void require_of_plain_lists(bool satisfied) {
     const ListFinding found = judge_plain_lists(f_.history, f_.row.sees.substr(0, f_.row.sees.find(' ')), [&](std::size_t count) { steps_.take(count); });
@@ -180,9 +180,9 @@ class Reader {
   Index source(std::string_view word) const { return word == "initial" ? kNone : unit(word); }
   Index reading(std::string_view word) const {
     const OpId op{number(take(word, '.'))};
-    const auto found = f_.reading_of.find({op, word.empty() ? kNull : ValueId{number(word)}});
-    require(found != f_.reading_of.end(), "this line has an invalid read number; expected the number of an external read (one that does not read its own transaction's write)");
-    return found->second;
+    const Index found = f_.reading_of(op, word.empty() ? kNull : ValueId{number(word)});
+    require(found != kNone, "this line has an invalid read number; expected the number of an external read (one that does not read its own transaction's write)");
+    return found;
   }
   Index view(std::string_view word) const {
     if (f_.row.agreed == Row::each_read) return reading(word);
@@ -345,10 +345,11 @@ std::string checked(const History& recorded, std::string_view text, Steps& steps
   const bool by_versions = text.starts_with("version-order\n") && field("version-order").empty();
   const History history = with_version_order(changed_view(recorded, {}, recorded.header().clock_uncertainty), by_versions);
   require(field("history") == digest(history), "the certificate belongs to a different history");
-  const std::optional<Time> bound = model == "bounded-staleness" ? std::optional(number<Time>(field("staleness"))) : std::nullopt;
-  require(!bound || (*bound >= 0 && *bound == history.header().staleness.value_or(*bound) && !history.transactional()), "the staleness bound does not match the history");
-  const History moved = bound ? reads_called_earlier(history, *bound) : History();
-  Reader reader(bound ? moved : history, *row, steps);
+  const bool is_bounded = model == "bounded-staleness";
+  const Time bound = is_bounded ? number<Time>(field("staleness")) : 0;
+  require(!is_bounded || (bound >= 0 && bound == history.header().staleness.value_or(bound) && !history.transactional()), "the staleness bound does not match the history");
+  const History moved = is_bounded ? reads_called_earlier(history, bound) : History();
+  Reader reader(is_bounded ? moved : history, *row, steps);
   while (!text.empty() && reader.needs_lines()) {
     ++line;
     std::string_view words = take(text, '\n');
@@ -358,7 +359,7 @@ std::string checked(const History& recorded, std::string_view text, Steps& steps
     satisfied ? reader.execution_line(kind, words) : reader.proof_line(kind, words);
   }
   line = 0;
-  return std::string(row->id) + " is " + std::string(verdict) + (bound ? " with the bound " + duration_text(*bound, history.header().time_unit) : "") +
+  return std::string(row->id) + " is " + std::string(verdict) + (is_bounded ? " with the bound " + duration_text(bound, history.header().time_unit) : "") +
          (by_versions ? ", using the version order" : recorded.header().version_order ? ", ignoring the version order" : "") + reader.conclude(satisfied);
 }
 
@@ -372,8 +373,6 @@ Answer verify(const History& history, std::string_view certificate, std::uint64_
     return {Ruling::accepted, 0, checked(history, certificate, steps, line)};
   } catch (const Answer& stopped) {
     return {stopped.outcome, line, stopped.message};
-  } catch (const std::bad_alloc&) {
-    return {Ruling::refused, line, "verification ran out of memory"};
   }
 }
 

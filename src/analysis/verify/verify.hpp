@@ -20,7 +20,7 @@ struct Answer {
 inline constexpr std::uint64_t kStepsMax = 10'000'000'000;
 
 /// Decides whether a certificate (docs/certificates.md) proves its verdict on `history`; of the checker it uses the history alone.
-/// Never throws, whatever the bytes; `steps_max` bounds the work (a step is about a memory access), and a certificate that needs more is refused.
+/// Throws only std::bad_alloc, whatever the bytes; `steps_max` bounds the work (a step is about a memory access), and a certificate that needs more is refused.
 /// `poll` is called every few thousand steps; what it throws ends the verification and is passed on.
 [[nodiscard]] Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max = kStepsMax, const std::function<void()>& poll = {});
 
