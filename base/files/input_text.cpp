@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <new>
 #include <system_error>
 #include <utility>
 
@@ -55,7 +56,7 @@ Result<InputText, InputError> InputText::file(const OpenedFile& opened) {
   const std::size_t pages_bytes = (size + page - 1) / page * page;
   InputText input;
   void* region = platform::map_zeros(pages_bytes + page);
-  if (region == nullptr) return Unexpected(InputError{0, "there is not enough memory for the file: " + why_it_failed()});
+  if (region == nullptr) throw std::bad_alloc();
   input.region_ = region;
   input.region_bytes_ = pages_bytes + page;
   input.text_ = {static_cast<const char*>(region), size};

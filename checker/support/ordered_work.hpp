@@ -54,7 +54,11 @@ void in_order_while(unsigned jobs, const std::function<bool(std::size_t)>& more,
     }
   };
   std::vector<JoiningThread> workers;
-  for (std::size_t i = 0; i < jobs; ++i) workers.emplace_back(worker);
+  try {
+    for (std::size_t i = 0; i < jobs; ++i) workers.emplace_back(worker);
+  } catch (...) {
+    if (workers.empty()) throw;  // otherwise the threads that started do all the work; they would never end if nobody took their results
+  }
   std::unique_lock lock(mutex);
   for (;;) {
     std::optional<T>& place = done[taken % done.size()];

@@ -144,5 +144,17 @@ TEST(CompressedInput, BombIsRefusedBeforeItFillsTheMemory) {
   EXPECT_EQ(text.error().message, "the Zstandard file expands to more than 1100 times its size; expected a history");
 }
 
+TEST(CompressedLines, AreKeptIfTheyAreLongAndRejectedAboveAGibibyte) {
+  constexpr std::size_t kPartBytes = std::size_t{1} << 20;
+  const std::string part = gzipped(std::string(kPartBytes, 'a'));
+  std::string bytes = gzipped("first\n");
+  for (int i = 0; i < 70; ++i) bytes += part;
+  const std::string text = decompressed(bytes + gzipped("\nlast")).value();
+  EXPECT_EQ(text.size(), 11 + 70 * kPartBytes + kPaddingBytes);
+  EXPECT_TRUE(text.starts_with("first\naaa"));
+  for (int i = 70; i < 8192; ++i) bytes += part;
+  EXPECT_EQ(decompressed(bytes).error().message, "the gzip file contains a line of more than 1073741824 bytes; expected a history");
+}
+
 }  // namespace
 }  // namespace clio

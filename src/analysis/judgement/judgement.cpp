@@ -283,7 +283,7 @@ Judgement judge(std::string path, const History& history, const Question& questi
   } catch (const std::bad_alloc&) {
     judgement.error = out_of_memory();
   } catch (const std::exception& failure) {
-    judgement.internal_error = failure.what();
+    record_failure(failure, judgement);
   }
   return judgement;
 }

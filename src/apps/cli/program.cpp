@@ -14,6 +14,7 @@
 #include "checker/history/user_object.hpp"
 #include "checker/support/nearest.hpp"
 #include "src/apps/cli/check_worker.hpp"
+#include "src/analysis/judgement/out_of_memory.hpp"
 #include "src/apps/cli/explore/explore_command.hpp"
 #include "src/apps/cli/help/help.hpp"
 #include "src/apps/cli/options/known_words.hpp"
@@ -197,7 +198,8 @@ int run_command_line(std::span<const std::string> typed, Console& behind, std::o
     console.err << "clio: out of memory\n";
     outcome = ExitStatus::undecided;
   } catch (const std::exception& error) {
-    console.err << "clio: internal error: " << error.what() << "\n";
+    if (is_lack_of_threads(error)) outcome = ExitStatus::undecided;
+    console.err << "clio: " << (is_lack_of_threads(error) ? kNoThread : "internal error: " + std::string(error.what())) << "\n";
   } catch (...) {
     console.err << "clio: internal error\n";
   }

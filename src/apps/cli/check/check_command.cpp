@@ -359,7 +359,7 @@ class CheckCommand final : public Command {
     } catch (const std::bad_alloc&) {
       failed.error = out_of_memory();
     } catch (const std::exception& failure) {
-      failed.internal_error = failure.what();
+      record_failure(failure, failed);
     }
     return failed;
   }
