@@ -84,7 +84,8 @@ class Gate {
     make_runs();
     finish();
     lines << ShardFile::end(result_.elapsed_ms, result_.interruption) << '\n';
-    if (!lines.flush()) throw UnwritableEvidence((evidence_.folder() / ShardFile::kName).string() + " cannot be written");
+    lines.close();
+    if (!lines) evidence_.discard(std::string(ShardFile::kName));
     return {.folder = evidence_.folder(), .runs = result_.runs, .failing = failing_, .interruption = result_.interruption};
   }
 

@@ -14,6 +14,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 #include <sstream>
+#include <tuple>
 
 #include "adapters/formats/native/native.hpp"
 #include "checker/history/parts.hpp"
@@ -29,7 +30,7 @@ namespace {
 using Json = nlohmann::ordered_json;
 namespace fs = std::filesystem;
 
-[[noreturn]] void cannot_write(const fs::path& path) { throw UnwritableEvidence(path.string() + " cannot be written: " + std::strerror(errno)); }
+[[noreturn]] void cannot_write(const fs::path& path, int reason = errno) { throw UnwritableEvidence(path.string() + " cannot be written: " + std::strerror(reason)); }
 
 void make_folder(const fs::path& path) {
   std::error_code error;
@@ -137,7 +138,17 @@ Evidence::~Evidence() {
 
 void Evidence::line(const std::string& json) {
   const std::string text = json + "\n";
-  if (::write(runs_, text.data(), text.size()) != static_cast<ssize_t>(text.size())) cannot_write(folder_ / "runs.jsonl");
+  const std::scoped_lock lock(runs_mutex_);
+  const off_t whole_lines = lseek(runs_, 0, SEEK_END);
+  for (std::string_view rest = text; !rest.empty();) {  // a short write sets no errno, but the next write does
+    const ssize_t written = ::write(runs_, rest.data(), rest.size());
+    if (written < 0) {
+      const int reason = errno;
+      std::ignore = ftruncate(runs_, whole_lines);
+      cannot_write(folder_ / "runs.jsonl", reason);
+    }
+    rest.remove_prefix(static_cast<std::size_t>(written));
+  }
 }
 
 void Evidence::begins(const Case& one, std::uint64_t seed) {
@@ -183,13 +194,17 @@ void Evidence::remove(const std::string& run_folder) {
 
 void Evidence::write(const std::string& name, std::string_view text, bool executable) {
   const fs::path path = folder_ / name, partial = folder_ / (name + ".partial");
-  {
-    std::ofstream file(partial, std::ios::binary | std::ios::trunc);
-    file.write(text.data(), static_cast<std::streamsize>(text.size()));
-    if (!file.flush()) cannot_write(partial);
-  }
-  if (executable && chmod(partial.c_str(), 0755) != 0) cannot_write(partial);
+  std::ofstream file(partial, std::ios::binary | std::ios::trunc);
+  file.write(text.data(), static_cast<std::streamsize>(text.size()));
+  file.close();
+  if (!file || (executable && chmod(partial.c_str(), 0755) != 0)) discard(name + ".partial");
   if (rename(partial.c_str(), path.c_str()) != 0) cannot_write(path);
+}
+
+void Evidence::discard(const std::string& name) {
+  const int reason = errno;
+  unlink((folder_ / name).c_str());
+  cannot_write(folder_ / name, reason);
 }
 
 }  // namespace clio::gate

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <mutex>
 #include <string>
 #include <string_view>
 
@@ -11,7 +12,7 @@
 namespace clio::gate {
 
 /// The folder of one gate's evidence. What stands in it is whole at any moment: files appear under their names when they are complete, lines
-/// of runs.jsonl are appended with one write each.
+/// of runs.jsonl are appended with one write each, and a line that does not fit on the disk is removed.
 ///
 ///     FOLDER/configuration.json      as it was read
 ///     FOLDER/runs.jsonl              a line when a run begins, one when it is judged (docs/gate.md)
@@ -47,6 +48,8 @@ class Evidence {
   void keep(const std::string& run_folder, const Case& one, const Run& run);
   /// Writes a file that appears when it is complete; `executable` for scripts.
   void write(const std::string& name, std::string_view text, bool executable = false);
+  /// Removes a file that could not be written completely, and throws UnwritableEvidence with the reason in errno.
+  [[noreturn]] void discard(const std::string& name);
 
  private:
   void line(const std::string& json);
@@ -54,6 +57,7 @@ class Evidence {
   std::filesystem::path folder_;
   std::string source_of_secrets_;  ///< the path of the configuration, if its copy lacks secrets that a replay needs
   int runs_ = -1;
+  std::mutex runs_mutex_;
 };
 
 /// The evidence cannot be written: a message with the path and why.
