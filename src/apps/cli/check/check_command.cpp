@@ -135,7 +135,7 @@ class CheckCommand final : public Command {
     colour_.add(command);
     limits_.add(command);
     const auto search = std::chrono::duration_cast<std::chrono::seconds>(*limits_.limits_of_classifying().search_time);
-    command.get_option("--timeout")->default_str("no limit with -m; without -m, " + std::to_string(search.count()) + " seconds for a search that may take exponential time, and unless you ask for JSON, a few seconds for all models that remain after a violation");
+    command.get_option("--timeout")->default_str("no limit with -m; without -m, " + std::to_string(search.count()) + " seconds for a search that may take exponential time, and unless you ask for JSON or JUnit, a few seconds for all models that remain after a violation");
     CLI::Option* memory = command.get_option("--memory");
     memory->default_str(memory->get_default_str() + "; without -m, a search that may take exponential time is also limited to half of the machine's memory");
     input_.add_reading(command);
@@ -288,7 +288,7 @@ class CheckCommand final : public Command {
     if (question.models.empty() && !models_.empty()) throw UsageError("-m needs a model");
     question.options.limits = question.models.empty() ? limits_.limits_of_classifying() : limits_.limits();
     question.options.limits.explain_briefly = !proof_ && certificate_.empty();  // these need a small counterexample
-    question.options.hurries_after_violation = question.models.empty() && !json_ && json_file_.empty() && !proof_;
+    question.options.hurries_after_violation = question.models.empty() && !json_ && json_file_.empty() && junit_.empty() && !proof_;
     question.options.explain = !no_explain_;
     if (no_future_reads_) question.options.future_reads = FutureReads::forbidden;
     question.allows_phantoms = allows_phantoms(models_);
