@@ -46,14 +46,15 @@ bool may_report_failure(const Field& field, Kind kind) {
 }  // namespace
 
 std::vector<Field> fields_of(const Response& response) {
-  using Json = nlohmann::ordered_json;
+  using OrderedJson = nlohmann::ordered_json;
   std::vector<Field> fields;
-  const Json body = parse_shallow<Json>(response.body, nullptr, false);
-  for (std::deque<const Json*> open{&body}; !open.empty(); open.pop_front()) {
+  const OrderedJson body = parse_shallow<OrderedJson>(response.body, nullptr, false);
+  for (std::deque<const OrderedJson*> open{&body}; !open.empty(); open.pop_front()) {
     if (!open.front()->is_structured()) continue;
     for (const auto& [name, value] : open.front()->items()) {
       open.push_back(&value);
-      if (open.front()->is_object()) fields.push_back({name, value, one_line(Json(name).dump() + ":" + nlohmann::json(value).dump())});
+      if (open.front()->is_object())
+        fields.push_back({name, value, one_line(OrderedJson(name).dump() + ":" + nlohmann::json(value).dump())});
     }
   }
   std::vector<Field> cookies;

@@ -147,8 +147,8 @@ class EpisodeDraw {
   void wait_for_timeouts() { now_ += random_.across(300 * kMillisecond, 8 * kSecond); }
 
   void link_to_previous(std::size_t hop) {
-    if (chain_[hop].link == Hop::Link::reads_previous) read(chain_[hop].session, chain_[hop - 1].key);
-    if (chain_[hop].link == Hop::Link::read_ahead) read(chain_[hop - 1].session, chain_[hop].key);
+    if (chain_[hop].link == Hop::Link::reads_previous) read(chain_[hop].session, key_of(chain_[hop - 1]));
+    if (chain_[hop].link == Hop::Link::read_ahead) read(chain_[hop - 1].session, key_of(chain_[hop]));
   }
 
   /// The write may travel through any node. If only its own messages stay held, the holds can therefore begin on all links.
@@ -175,10 +175,10 @@ class EpisodeDraw {
   /// A client that has seen the hidden write moves to the victim. Sometimes it writes there, and the victim's own client reads that.
   void move_to_victim() {
     const std::size_t mover = random_.chance(0.5) && chain_.back().session != victim_ ? chain_.back().session : other_session(victim_);
-    if (mover != chain_.back().session) read(mover, chain_[hidden_].key);
+    if (mover != chain_.back().session) read(mover, key_of(chain_[hidden_]));
     if (random_.chance(0.7)) return read_chain(mover, victim_);
     chain_.push_back({.session = mover, .key = unused_key()});
-    call(mover, Operation::write, chain_.back().key, victim_);
+    call(mover, Operation::write, key_of(chain_.back()), victim_);
     now_ += odds_.step;
     read_chain(victim_, victim_);
   }
@@ -246,17 +246,23 @@ class EpisodeDraw {
     if (operation == Operation::write) planned.value = ++value_;
     if (odds_.moves) planned.node = node;
   }
-  void write(std::size_t session, Key key) { call(session, Operation::write, key, session), now_ += odds_.step; }
+  void write(std::size_t session, Key key) {
+    call(session, Operation::write, key_of({.session = session, .key = key}), session);
+    now_ += odds_.step;
+  }
   void read(std::size_t session, Key key) { call(session, Operation::read, key, session), now_ += odds_.step / 2; }
   void read_chain(std::size_t session, std::size_t node) {
     for (const Key key : keys_newest_first()) call(session, Operation::read, key, node);
     now_ += odds_.step / 2;
   }
 
-  [[nodiscard]] std::vector<Key> keys_newest_first() const {
+  /// If each key has one writer, a session writes one of its own keys instead of the key that was drawn.
+  [[nodiscard]] Key key_of(const Hop& hop) { return static_cast<Key>(key_for(scenario_.workload, hop.session, false, hop.key, random_)); }
+  [[nodiscard]] std::vector<Key> keys_newest_first() {
     std::vector<Key> keys;
     for (auto hop = chain_.rbegin(); hop != chain_.rend(); ++hop) {
-      if (std::find(keys.begin(), keys.end(), hop->key) == keys.end()) keys.push_back(hop->key);
+      const Key key = key_of(*hop);
+      if (std::find(keys.begin(), keys.end(), key) == keys.end()) keys.push_back(key);
     }
     return keys;
   }

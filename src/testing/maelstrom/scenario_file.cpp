@@ -58,7 +58,7 @@ std::string scenario_fault_members(const Fault& fault, const Test& test) {
     return "[" + joined(nodes, ", ", [&](run::Node node) { return Value(test.nodes[index(node)]).to_json(); }) + "]";
   };
   const auto link_names = [&](const auto& link) { return names({link.first, link.second}); };
-  const std::string blocked = R"("blocked": [)" + joined(fault.blocked, ", ", link_names) + "]";
+  std::string blocked = R"("blocked": [)" + joined(fault.blocked, ", ", link_names) + "]";
   switch (fault.kind) {
     case Fault::Kind::partition:
       if (const NodeGroups groups = guessed_groups(fault.blocked, test.nodes.size()); links_between_groups(groups) == fault.blocked) {

@@ -212,7 +212,7 @@ Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes, std::size_t group)
     fault.lost_to = all_moved(fault.lost_to);
     std::ranges::transform(fault.nodes, fault.nodes.begin(), moved);
   }
-  for (Call& call : *scenario.plan) {
+  for (Call& call : scenario.plan ? std::span(*scenario.plan) : std::span<Call>()) {
     if (call.node) *call.node %= kept.size();
   }
   scenario.nodes = kept.size();

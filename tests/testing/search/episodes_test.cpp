@@ -73,6 +73,12 @@ TEST(EpisodeProfiles, AreValidScenariosForEverySize) {
   }
 }
 
+TEST(EpisodeProfiles, GiveEachKeyOneWriterIfTheWorkloadDoes) {
+  const Scenario own_keys{.workload = {.sessions = 3, .keys = 6, .one_writer = true}};
+  for (const Call& call : draw_episodes(profile_with_episodes("swarm,episodes=moving", 1, own_keys, {"clients", "keys"})).plan)
+    EXPECT_TRUE(call.operation == Operation::read || call.key % 3 == call.session);
+}
+
 TEST(EpisodeProfiles, FollowFromTheModelsAndTheClient) {
   const auto first_of_gate = [](const std::string& members) { return subject_in_swarm(members)->draw(1).faults.episodes; };
   const std::string api = R"("server": "s", "api": {"write": "PUT /{key} {value}", "read": "GET /{key}", "acknowledged": ["200"], )"

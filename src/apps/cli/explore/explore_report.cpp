@@ -32,7 +32,7 @@ std::string explored_clients(const ExploreRequest& request) {
   int value = 0;
   const auto verb = [&](store::Access one) {
     const bool reads = one.operation == store::Operation::read;
-    const std::string words = reads ? "reads" : writes + std::to_string(++value);
+    std::string words = reads ? "reads" : writes + std::to_string(++value);
     if (request.config.workload.keys == 1) return words;
     return words + (reads ? " k" : " to k") + std::to_string(one.key);
   };
