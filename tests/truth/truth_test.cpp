@@ -194,13 +194,13 @@ TEST(TruthInManual, HasTheColumnsOfTheTest) {
 
 /// What a gate that keeps the promise finds under a swarm of the asynchronous store.
 Tally under_swarm(std::string_view promise, const std::string& options = "") {
-  constexpr std::uint64_t kSeeds = 60;
+  const std::uint64_t seeds = promise == "eventual" ? 60 : 200;  // each gives at least 20 broken runs
   TestDescription test = with({}, "protocol async-primary-backup reads primary cas-ratio 0 faults swarm " + options);
   test.expect.keeps = {model_named(promise)};
   const run::IncludedStore store(test);
   store.prepare({});
   Tallies tallies;
-  for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     const store::RunConfig config = store.profiles().of_seed(seed).of_store();
     if (const std::optional<Execution> execution = execution_of(config))
       judge(config, *execution, Workload::unique_values, std::span(&promise, 1), tallies);
