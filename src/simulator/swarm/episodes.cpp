@@ -121,7 +121,8 @@ class EpisodeDraw {
   void play_with_hidden_write() {
     draw_chain({});
     const std::size_t restarts_before = odds_.restart > 0 && random_.chance(0.15) ? 1 + random_.below(chain_.size() - 1) : 0;
-    const std::size_t victim_writes_after = !random_.chance(0.4) ? SIZE_MAX : std::min(hidden_ + random_.below(2), chain_.size() - 1);
+    const std::size_t victim_writes_after =
+        !random_.chance(0.4) ? SIZE_MAX : std::min<std::size_t>(hidden_ + random_.below(2), chain_.size() - 1);
     const bool has_conflict = victim_writes_after != SIZE_MAX && random_.chance(0.65);
     for (std::size_t hop = 0; hop < chain_.size(); ++hop) {
       link_to_previous(hop);
