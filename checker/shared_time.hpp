@@ -17,7 +17,7 @@ class SharedTime {
   using Duration = std::chrono::nanoseconds;
 
   explicit SharedTime(std::size_t operations)
-      : total_(std::chrono::seconds(2) + std::chrono::microseconds(3) * static_cast<std::int64_t>(operations)) {}
+      : total_(std::chrono::seconds(3) + std::chrono::microseconds(2) * static_cast<std::int64_t>(operations)) {}
 
   [[nodiscard]] Duration left() const { return std::max<Duration>(total_ - used(), {}); }
   /// A search leaves half of the time to the other open models, because it may never end.

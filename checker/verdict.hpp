@@ -89,6 +89,8 @@ struct Edge {
   std::string because;       ///< for people, in the third person: "P2 read b from it"
 };
 
+enum class CauseCode : std::uint8_t;  // checker/causes/cause_code.hpp
+
 /// Why a model is violated. Operations are ids of the history that was checked.
 struct Counterexample {
   Anomaly anomaly = Anomaly::other_cycle;
@@ -111,6 +113,7 @@ struct Counterexample {
   enum class Unvalidated : std::uint8_t { other, too_large, out_of_time, only_as_built_in };
   Unvalidated unvalidated = Unvalidated::other;
   bool disputed = false;  ///< the validator contradicts the violation or its cycle, which is a bug of Clio
+  CauseCode cause_code{};  ///< what `cause` says in words
 };
 
 /// "lost-update (G-single)": the usual name, and the class where there is one.

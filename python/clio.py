@@ -291,14 +291,15 @@ class Recorder:
         """Writes a line. After a failed write, later lines are rejected: they would be read as part of the torn line, or follow a missing completion."""
         if _pid != self._program:
             raise RuntimeError("this recorder was created before a fork; a forked process needs its own recorder")
-        if self._file.closed:
+        file = self._file
+        if file.closed:
             raise ValueError("the recorder is closed")
         if self._broken:
             raise OSError(errno.EIO, "an earlier line could not be written", self.path)
         rest = line.encode()
         try:
-            while rest:
-                rest = rest[self._file.write(rest):]
+            while (written := file.write(rest)) < len(rest):
+                rest = rest[written:]
         except BaseException:
             self._broken = True
             raise

@@ -27,9 +27,7 @@ class Surroundings {
   Surroundings(const LikeliestSources& sources, OpId reading, const Decide& decide, Budget& budget)
       : history_(sources.history()), decide_(decide), budget_(budget) {
     const auto earlier = [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); };
-    const std::span<const OpId> in_file = sources.relations().on_key(history_.key(reading));
-    std::vector<OpId> by_call(in_file.begin(), in_file.end());
-    if (!std::is_sorted(by_call.begin(), by_call.end(), earlier)) std::sort(by_call.begin(), by_call.end(), earlier);
+    const std::vector<OpId> by_call = neighbours(sources.relations().on_key(history_.key(reading)), reading);
     const std::ptrdiff_t at = std::lower_bound(by_call.begin(), by_call.end(), reading, earlier) - by_call.begin();
     const std::ptrdiff_t first = std::max(-at, -kWritesAround);
     for (std::ptrdiff_t i = first; i <= kWritesAround && at + i < std::ssize(by_call); ++i) {
@@ -61,6 +59,18 @@ class Surroundings {
   // In operations of the key.
   static constexpr std::ptrdiff_t kAnswersBefore = 8, kAnswersAfter = 16, kTimeoutsBefore = 20, kWritesAround = 32;
   static constexpr std::uint64_t kStepsMax = 50'000;
+
+  /// The reading, and the kWritesAround operations on either side of it, in the order of their calls.
+  [[nodiscard]] std::vector<OpId> neighbours(std::span<const OpId> on_key, OpId reading) const {
+    const auto earlier = [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); };
+    std::vector<OpId> all(on_key.begin(), on_key.end());
+    const auto at = std::partition(all.begin(), all.end(), [&](OpId op) { return earlier(op, reading); });
+    const auto first = at - std::min(at - all.begin(), kWritesAround), last = at + std::min(all.end() - at, kWritesAround + 1);
+    std::nth_element(all.begin(), first, at, earlier);
+    std::nth_element(at, last, all.end(), earlier);
+    std::sort(first, last, earlier);
+    return {first, last};
+  }
 
   [[nodiscard]] bool fit(OpId left_out, OpId ignored) const {
     const auto counts = [&](OpId op) { return op != ignored && std::find(answered_.begin(), answered_.end(), op) != answered_.end(); };

@@ -19,6 +19,7 @@ class BudgetTerminator final : public CaDiCaL::Terminator {
 /// Keeps the solver from printing, and from adding variables of its own (CaDiCaL 3), which the caller's next ones would collide with.
 inline void set_usual_options(CaDiCaL::Solver& solver) {
   solver.set("quiet", 1);
+  solver.set("profile", 0);  // a system call at each change of phase
   solver.set("factor", 0);
 }
 

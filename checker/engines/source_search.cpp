@@ -23,12 +23,14 @@
 #include "checker/engines/source_search.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <unordered_map>
 
 #include "checker/engines/reservation.hpp"
 #include "checker/engines/open_clauses.hpp"
 #include "checker/engines/sat_solver.hpp"
 #include "checker/support/assert.hpp"
+#include "checker/support/sort_and_unique.hpp"
 
 namespace clio {
 namespace {
@@ -45,6 +47,13 @@ struct Lesson {
   std::vector<OpId> operations;
   std::vector<int> clause;
 };
+
+std::vector<OpId> united(const std::vector<OpId>& a, const std::vector<OpId>& b) {
+  std::vector<OpId> both;
+  both.reserve(a.size() + b.size());
+  std::set_union(a.begin(), a.end(), b.begin(), b.end(), std::back_inserter(both));
+  return both;
+}
 
 class SourceSearch {
  public:
@@ -115,25 +124,23 @@ class SourceSearch {
   }
 
   /// The operations of all conflicts, and what their reads read from at present.
-  [[nodiscard]] std::vector<OpId> focus() {
-    std::sort(focus_.begin(), focus_.end());
-    focus_.erase(std::unique(focus_.begin(), focus_.end()), focus_.end());
-    std::vector<OpId> all = focus_;
+  [[nodiscard]] std::vector<OpId> focus() const {
+    std::vector<OpId> sources;
     for (const OpId op : focus_) {
       const auto [first, last] = problem_.reads_of(op);
       for (Slot read = first; read < last; ++read) {
-        if (sources_[read] < kOpen) all.push_back(sources_[read]);
+        if (sources_[read] < kOpen && !in_focus_[index(sources_[read])]) sources.push_back(sources_[read]);
       }
     }
-    std::sort(all.begin(), all.end());
-    all.erase(std::unique(all.begin(), all.end()), all.end());
-    return all;
+    sort_and_unique(sources);
+    return united(focus_, sources);
   }
 
   /// Learns from each conflict; false if one of them leaves no choice at all. What was learnt when the budget ended midway proves nothing.
   bool learn_all(SourceRuling& ruling) {
     for (std::vector<OpId>& conflict : ruling.conflicts) {
-      focus_.insert(focus_.end(), conflict.begin(), conflict.end());
+      focus_ = united(focus_, conflict);
+      for (const OpId op : conflict) in_focus_[index(op)] = true;
       learn(std::move(conflict));
       if (budget_.spent()) return true;
       if (lessons_.back().clause.empty()) return false;
@@ -299,7 +306,8 @@ class SourceSearch {
   std::unordered_map<OpId, int> effective_of_;
   std::vector<Slot> to_involve_;             // what reads if chosen, and has become a candidate
   std::vector<Lesson> lessons_;
-  std::vector<OpId> focus_;                  // the operations of the lessons
+  std::vector<OpId> focus_;                  // the operations of the lessons, sorted
+  std::vector<bool> in_focus_ = std::vector<bool>(problem_.late().relations().history().size());
   std::vector<std::vector<int>> first_clause_, structure_;  // by choice; and all others that are not lessons
   Reservation reservation_;
 };

@@ -95,11 +95,6 @@ std::string operations_of(Object object) {
   return listed(names, "or");
 }
 
-std::optional<std::int64_t> History::version(OpId op) const {
-  if (columns_.version.empty() || columns_.version[index(op)] == HistoryColumns::kNoVersion) return std::nullopt;
-  return columns_.version[index(op)];
-}
-
 std::string version_text(const Header& header, std::int64_t version) {
   const std::vector<std::string>* const texts = header.version_texts.texts.get();
   const bool is_rank = texts != nullptr && version >= 2 && version / 2 <= std::ssize(*texts);

@@ -214,7 +214,10 @@ class History {
   [[nodiscard]] Time call(OpId op) const { return columns_.call[index(op)]; }
   [[nodiscard]] Time response(OpId op) const { return columns_.response[index(op)]; }
   [[nodiscard]] NodeId node(OpId op) const { return columns_.node.empty() ? kNoNode : columns_.node[index(op)]; }
-  [[nodiscard]] std::optional<std::int64_t> version(OpId op) const;
+  [[nodiscard]] std::optional<std::int64_t> version(OpId op) const {
+    if (columns_.version.empty() || columns_.version[index(op)] == HistoryColumns::kNoVersion) return std::nullopt;
+    return columns_.version[index(op)];
+  }
   [[nodiscard]] std::uint32_t line(OpId op) const { return columns_.line.empty() ? 0 : columns_.line[index(op)]; }
   /// The id that people know the operation by: its position in its file, also where this history is only a part of that.
   [[nodiscard]] OpId id_in_file(OpId op) const { return columns_.id_in_file.empty() ? op : columns_.id_in_file[index(op)]; }

@@ -13,7 +13,7 @@
 //   in which these find their sources: that is placed like the first kind.
 // The first two searches skip two kinds of branch. A transaction that only reads is placed as soon as its results are right, because it changes nothing for the others.
 // A state is given up once a list is no longer the beginning of a read that is still to come, because lists only grow.
-// An unknown transaction reads nothing, so it starts and commits at once; only an unknown compare-and-set may have to find what it expected.
+// A transaction that reads nothing, such as an unknown one, starts and commits at once; only an unknown compare-and-set may have to find what it expected.
 //
 // Cost: exponential; every placement and every choice is a step, and the steps are bounded. At most 64 transactions, so that sets of them are words.
 // Tested by tests/checker/evidence/counterexample_test.cpp and transactions_counterexample_test.cpp.
@@ -249,7 +249,7 @@ class Search {
       if ((committed & bit(t)) != 0) continue;
       const bool starts = (started & bit(t)) == 0;
       if (starts && !ready(t, committed)) continue;
-      if (starts && certain(t)) {
+      if (starts && certain(t) && !only_writes(t)) {
         Specifications copy = objects;
         if (!run_on(copy, t)) continue;
         if (!objects.tracks.empty()) copy = objects;
@@ -261,6 +261,11 @@ class Search {
       if (write_to(after, t) && track_writes(after, t) && commit_from(started | bit(t), committed | bit(t), after)) return true;
     }
     return false;
+  }
+  [[nodiscard]] bool only_writes(std::size_t t) const {
+    const Object object = history_.object();
+    const auto is_blind = [&](OpId op) { return !only_reads(op) && history_.kind(op) != Kind::cas; };
+    return (object == Object::register_ || object == Object::list || object == Object::set) && std::all_of(txns_[t].begin(), txns_[t].end(), is_blind);
   }
   /// Whether one of those that are under way writes what t writes.
   [[nodiscard]] bool overtakes(std::size_t t, Bits under_way) const {

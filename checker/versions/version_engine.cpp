@@ -100,7 +100,9 @@ Finding Engine::decide(const Model& model, Budget& budget, Path path) {
   for (const Model* weaker : {&kReadYourWrites, &kMonotonicReads}) {
     if (path != Path::fast || finding.answer != Answer::unknown || model == *weaker) break;
     if (!implies_on(relations_.history(), model, *weaker, false)) continue;
+    if (unrefuted_.contains(weaker)) continue;
     if (Finding other = decide_by_theory(*weaker, budget, path); other.answer == Answer::violated) return other;
+    if (!budget.spent_now()) unrefuted_.insert(weaker);
   }
   return finding;
 }

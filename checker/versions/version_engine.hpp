@@ -2,6 +2,7 @@
 
 #include <mutex>
 #include <optional>
+#include <set>
 
 #include "checker/engines/engine.hpp"
 #include "checker/engines/transactional/accesses.hpp"
@@ -36,6 +37,7 @@ class Engine {
   TransactionalEngine writing_, expecting_;
   std::optional<transactional::Accesses> accesses_;  // derived when a sweep first fails
   std::once_flag accesses_once_;
+  std::set<const Model*> unrefuted_;  // weak models of which Path::fast has found no violation
 };
 
 }  // namespace clio::versions

@@ -6,7 +6,6 @@
 #include "checker/engines/causal/events.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 namespace clio::causal {
@@ -78,15 +77,15 @@ void Events::place_all(const std::vector<bool>& effective) {
 
 void Events::place_only(const std::vector<bool>& effective) {
   const History& history = relations_->history();
-  std::vector<OpId> ordered;
-  std::copy_if(only_.begin(), only_.end(), std::back_inserter(ordered), [&](OpId op) { return relations_->participates(op); });
-  std::sort(ordered.begin(), ordered.end(), [&](OpId a, OpId b) {
-    return std::pair(history.process(a), relations_->position(a)) < std::pair(history.process(b), relations_->position(b));
-  });
-  auto op = ordered.begin();
+  std::vector<std::uint64_t> places;  // the process in the upper half, and the position in the lower
+  for (const OpId op : only_) {
+    if (relations_->participates(op)) places.push_back(std::uint64_t{index(history.process(op))} << 32 | relations_->position(op));
+  }
+  std::sort(places.begin(), places.end());
+  auto next = places.begin();
   for (std::size_t p = 0; p < relations_->session_count(); ++p) {
     begin_.push_back(static_cast<Event>(op_.size()));
-    for (; op != ordered.end() && history.process(*op) == id_at<ProcessId>(p); ++op) place(*op, effective);
+    for (; next != places.end() && *next >> 32 == p; ++next) place(relations_->session(id_at<ProcessId>(p))[static_cast<std::uint32_t>(*next)], effective);
   }
   place_sides();
 }

@@ -12,6 +12,7 @@
 
 #include "checker/engines/along_times.hpp"
 #include "checker/engines/decide_part.hpp"
+#include "checker/engines/linearizable/attempt.hpp"
 #include "checker/engines/order_units.hpp"
 #include "checker/engines/sequential/counting.hpp"
 #include "checker/engines/sequential/fifo_order.hpp"
@@ -71,6 +72,16 @@ Attempt by_fifo_order(const Part& part, Budget& /*budget*/) {
                                                             : Attempt();
 }
 
+/// Most keys are linearizable even if the whole history is not, and real time makes that order easy to find.
+Attempt by_linearization(const Part& part, Budget& budget) {
+  const History& history = part.relations.history();
+  if (part.keys.size() != 1 || size_of(part) == part.relations.participant_count()) return std::nullopt;
+  if (!history.timed() || history.transactional() || history.header().only_real_time) return std::nullopt;
+  Finding finding = decide_part(history, part.relations.on_key(part.keys.front()),
+                                [&](const BaseRelations& of_key) { return attempt_linearizable(of_key, budget, Effort::brief); });
+  return finding.answer == Answer::satisfied ? Finding::satisfied("linearizable", std::move(finding.witness)) : Attempt();
+}
+
 template <Effort kEffort>
 Attempt along_times(const Part& part, Budget& budget) {
   std::optional<std::vector<OpId>> order = order_along_times(part.relations, part.keys, kEffort, budget);
@@ -99,6 +110,7 @@ constexpr StagedMethod kStagedMethods[] = {
     {Stage::fast,   by_text_reads},
     {Stage::fast,   by_counting},
     {Stage::fast,   by_certain_reads},
+    {Stage::guess,  by_linearization},
     {Stage::guess,  along_times<Effort::brief>},
     {Stage::trial,  by_fifo_order},  // after the guess, since it would cost satisfied histories as much again
     {Stage::trial,  by_short_search},

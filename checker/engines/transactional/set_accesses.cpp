@@ -66,6 +66,7 @@ class SetReader {
     if (!there) consider(kInitialValue);
     for (const OpId writer : elements_.writers(place)) {
       if (tables_.final[index(writer)] && history_.transaction(writer) != txn && (history_.kind(writer) == Kind::add) == there) consider(writer);
+      if (found > 1) break;
     }
     if (found == 0) {
       no_source(txn, read, place);

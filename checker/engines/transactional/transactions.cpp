@@ -15,7 +15,8 @@ namespace clio::transactional {
 Transactions::Transactions(const Accesses& accesses, std::span<const OpId> sources) : Transactions(accesses, sources, {}) {}
 
 Transactions::Transactions(const Accesses& accesses, std::span<const OpId> sources, std::span<const OpId> only)
-    : accesses_(&accesses), only_(only.begin(), only.end()), node_of_(accesses.transaction_count(), kNoTxnNode) {
+    : accesses_(&accesses), only_(only.empty() ? 0 : accesses.history().size()), node_of_(accesses.transaction_count(), kNoTxnNode) {
+  for (const OpId op : only) only_[index(op)] = true;
   find_effects(sources);
   txn_.reserve(accesses.transaction_count());
   if (only_.empty() && effect_.empty() && accesses.relations().sessions_in_file_order()) place_by_arrival();
@@ -68,9 +69,13 @@ void Transactions::place_by_session() {
       txn_.push_back(txn);
     };
     for (std::size_t i = 0; i < operations.size();) {
+      if (!counts(operations[i])) {
+        ++i;
+        continue;
+      }
       const TxnId txn = h.transaction(operations[i]);
       const bool passes = only_.empty() && !accesses.optional(txn);  // all of its operations take part, side by side
-      if (txn != previous && counts(operations[i])) {
+      if (txn != previous) {
         place(txn, txn == h.transaction(operations.back()));
         previous = txn;
       }

@@ -157,7 +157,7 @@ class Transactions {
 
  private:
   void find_effects(std::span<const OpId> sources);
-  [[nodiscard]] bool counts(OpId op) const { return only_.empty() || std::binary_search(only_.begin(), only_.end(), op); }
+  [[nodiscard]] bool counts(OpId op) const { return only_.empty() || only_[index(op)]; }
   /// Of the transaction's i-th external read.
   [[nodiscard]] OpId source_of(TxnId txn, std::size_t i, std::span<const OpId> sources) const {
     const OpId source = accesses_->reads(txn)[i].source;
@@ -169,7 +169,7 @@ class Transactions {
 
   const Accesses* accesses_;
   std::span<const Time> guessed_times_;
-  std::vector<OpId> only_;                // empty: all operations
+  std::vector<bool> only_;                // by operation; empty: all operations
   std::vector<std::uint32_t> numbers_;    // by read: its number among the external reads of all transactions; empty where all operations count
   std::vector<std::uint32_t> effect_;     // by transaction: of unknown ones that took effect a number, as steps_to_certain() says; otherwise 0. Empty where nothing is unknown
   std::vector<TxnId> txn_;
