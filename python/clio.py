@@ -35,7 +35,7 @@ from decimal import Decimal
 from functools import lru_cache, partial
 from typing import Any, BinaryIO, Callable, Dict, Iterable, List, Mapping, NamedTuple, Optional, Sequence, Set, Tuple, Union, overload
 
-__all__ = ["Error", "Operation", "Recorder", "Verdict", "Verdicts", "check"]
+__all__ = ["Error", "Operation", "Recorder", "Verdict", "Verdicts", "anomalies", "check"]
 __version__ = ""  # the wheel's copy of this file has the version here
 
 Name = Union[int, str]  # identifies a process, a key or a node; 1 and "1" are different names
@@ -503,15 +503,7 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
 
     Raises Error if the history cannot be read or a model name is not recognised.
     """
-    names = [models] if isinstance(models, str) else list(models or ())
-    if models is not None and not names:
-        raise Error("the list of models is empty")
-    for name in names:
-        if not name or "," in name:
-            raise Error(f'unknown model "{name}"')
-    for limit in (timeout, memory):
-        if limit is not None and not limit > 0:
-            raise Error(f"the limit {limit} is not greater than 0")
+    names = _model_names(models, timeout, memory)
     source = _source(history, format, None if object is None else os.fsdecode(object))
     source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order, allow_untested=allow_untested)
     library = _library()
@@ -519,15 +511,60 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
         judged = _interruptible(partial(_judged_by_library, library, source, ",".join(names), timeout, memory))
     else:
         judged = _judged_by_program(source, ",".join(names), columns, timeout, memory)
-    if "error" in judged:
-        line, message = judged["error"]["line"], judged["error"]["message"]
-        raise Error(source.place + (f"line {line}: " if line else "") + message)
+    _raise_error_in(judged, source)
     warnings, codes = judged.get("warnings", []), judged.get("warning_codes", [])
     verdicts = [Verdict(result, warnings, source, codes) for result in judged["results"]]
     for verdict in verdicts:
         if "advice" in judged and verdict.model in judged["advice"]["models"]:
             verdict.advice = judged["advice"]["hard"]
     return verdicts[0] if isinstance(models, str) else Verdicts(verdicts, judged["strongest"], warnings, codes, allow_untested)
+
+
+def anomalies(history: History, models: Union[str, List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
+              format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
+              staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False) -> List[Dict[str, Any]]:
+    """Returns one row for each anomalous read and violated model, as `clio check --anomalies` does. The arguments are those of check().
+
+        frame = pandas.DataFrame(clio.anomalies("history.rec", "linearizable"))
+        frame.groupby(["node", "cause"]).size()
+
+    Requires the program `clio`. If a limit has stopped the list of a model, `exact` is False in its rows. Raises Error if that leaves no row
+    for a violated model, or if a model that you named is undecided: an empty list would look like a pass.
+    """
+    names = _model_names(models, timeout, memory)
+    source = _source(history, format, None if object is None else os.fsdecode(object))
+    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order)
+    with tempfile.TemporaryDirectory() as folder:
+        path = os.path.join(folder, "anomalies.jsonl")
+        judged = _judged_by_program(source, ",".join(names), columns, timeout, memory, path)
+        _raise_error_in(judged, source)
+        for result in judged["results"]:
+            if result["verdict"] == "unknown" and names:
+                raise Error(f"{source.place}{result['model']} is unknown: {result['reason']}")
+            if result["verdict"] == "violated" and result["anomalies"]["count"] == 0:
+                raise Error(f"{source.place}{result['model']} is violated, but a limit was reached before the first anomalous read was found")
+        with open(path, encoding="utf-8") as rows:
+            return [json.loads(row) for row in rows]
+
+
+def _model_names(models: Union[str, List[str], Tuple[str, ...], None], *limits: Optional[float]) -> List[str]:
+    """Also validates the limits."""
+    names = [models] if isinstance(models, str) else list(models or ())
+    if models is not None and not names:
+        raise Error("the list of models is empty")
+    for name in names:
+        if not name or "," in name:
+            raise Error(f'unknown model "{name}"')
+    for limit in limits:
+        if limit is not None and not limit > 0:
+            raise Error(f"the limit {limit} is not greater than 0")
+    return names
+
+
+def _raise_error_in(judged: Dict[str, Any], source: "_Source") -> None:
+    if "error" in judged:
+        line, message = judged["error"]["line"], judged["error"]["message"]
+        raise Error(source.place + (f"line {line}: " if line else "") + message)
 
 
 class _Source(NamedTuple):
@@ -789,9 +826,10 @@ def _run_check(arguments: List[bytes], stdin: bytes) -> Tuple[int, bytes, bytes]
     return _Worker(inherited).check(arguments, stdin)
 
 
-def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str, str]], timeout: Optional[float], memory: Optional[int]) -> Dict[str, Any]:
+def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str, str]], timeout: Optional[float], memory: Optional[int],
+                       anomalies_path: str = "") -> Dict[str, Any]:
     options = {"--model": models, "--object": source.object, "--format": source.format, "--columns": columns and json.dumps(columns), "--timeout": timeout, "--memory": memory,
-               "--staleness": source.staleness, "--settled-after": source.settled_after}
+               "--staleness": source.staleness, "--settled-after": source.settled_after, "--anomalies": anomalies_path}
     arguments = ["--json", *(f"{option}={value}" for option, value in options.items() if value)]
     arguments += ["--version-order"] if source.version_order else []
     arguments += ["--allow-untested"] if source.allow_untested else []

@@ -278,6 +278,7 @@ Judgement judge(std::string path, const History& history, const Question& questi
     answer(judgement, relations, question);
     warn(judgement, question, findings.get());
     if (judgement.judged()) compare_with_elle(judgement, relations, question);
+    if (judgement.judged()) judgement.anomalies = anomalies_of(judgement, relations, question.options, question.counting);
   } catch (const UserObjectError& wrong) {
     judgement.error = InputError{.line = 0, .message = wrong.what()};
   } catch (const std::bad_alloc&) {

@@ -9,6 +9,7 @@
 #include "adapters/format.hpp"
 #include "checker/check.hpp"
 #include "checker/measures/staleness.hpp"
+#include "src/analysis/judgement/anomaly_counts.hpp"
 #include "src/analysis/judgement/slice.hpp"
 
 namespace clio {
@@ -26,6 +27,7 @@ struct Question {
   bool refuses_untested = false;
   /// Adya's PL-2.99 was asked for. It is adya-serializable only in a history without scans.
   bool allows_phantoms = false;
+  Counting counting = Counting::none;
 };
 
 /// What a reader needs of the question to weigh unknown words.
@@ -44,6 +46,7 @@ struct Judgement {
   std::vector<const Model*> weakest_violated;
   std::optional<Staleness> staleness;
   Atomicity atomicity;
+  std::vector<ModelAnomalies> anomalies;  ///< as Question::counting asks
 
   std::unique_ptr<const History> owned;  ///< what was judged, unless it is borrowed
   const History* subject = nullptr;      ///< what was judged

@@ -8,6 +8,7 @@
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"
 #include "src/analysis/judgement/annotations.hpp"
+#include "src/analysis/report/anomaly_summary.hpp"
 #include "src/analysis/report/asynchrony_report.hpp"
 #include "src/analysis/report/statistics_json.hpp"
 #include "src/analysis/report/views_report.hpp"
@@ -188,6 +189,7 @@ std::string judgement_json(const Judgement& judgement, const JsonOptions& option
   json["results"] = OrderedJson::array();
   for (const Verdict& verdict : judgement.verdicts) {
     json["results"].push_back(verdict_json(judgement, verdict, options));
+    if (const ModelAnomalies* found = anomalies_under(judgement, *verdict.model)) json["results"].back()["anomalies"] = anomalies_json(history, *found);
     for (const ProcessViews& of_model : views) {
       if (of_model.model == verdict.model) add_views(json["results"].back(), history, of_model);
     }

@@ -13,6 +13,7 @@
 #include "src/analysis/judgement/exercises.hpp"
 #include "src/analysis/judgement/leniency.hpp"
 #include "src/analysis/judgement/violations.hpp"
+#include "src/analysis/report/anomaly_summary.hpp"
 #include "src/analysis/report/warning_lines.hpp"
 #include "src/support/text/fitting.hpp"
 #include "src/support/text/joined.hpp"
@@ -196,6 +197,16 @@ std::vector<const Model*> also_broken(const Judgement& judgement, const TellingV
   return models;
 }
 
+/// How many reads are anomalous under the model. Empty if they were not counted, or if a short history has only the one that is explained.
+std::string anomalous_text(const Judgement& judgement, const Model& model, const TextOptions& options) {
+  constexpr std::size_t kFewReads = 20;
+  const ModelAnomalies* const found = anomalies_under(judgement, model);
+  if (found == nullptr) return {};
+  if (found->list.is_stopped() && !options.lists_anomalies) return "to count and list the reads, add --anomalies OUT.csv";
+  const bool is_obvious = found->list.operations.size() == 1 && found->list.reads < kFewReads;
+  return is_obvious && !options.lists_anomalies ? "" : anomalies_text(judgement.history(), *found);
+}
+
 /// Empty with --no-explain.
 std::vector<TellingViolation> explained_violations(const Judgement& judgement) {
   std::vector<TellingViolation> violations = telling_violations(judgement);
@@ -261,11 +272,25 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
     text = head_text(judgement, options) + (headline_says_it ? "" : table_text(judgement, options));
   }
   text += read_as_text(judgement, options.palette) + warnings.likely_causes;
+  std::vector<const Model*> counted_models;
   for (const TellingViolation& violation : violations) {
     const auto has_it = [&](const Told& one) { return one.explanation == violation.counterexample->explanation; };
     if (std::any_of(options.told.begin(), options.told.end(), has_it)) continue;
-    text += "\n" + violation_text(history, *violation.headline, also_broken(judgement, violation), *violation.counterexample, violation_form(judgement, options));
+    ViolationForm form = violation_form(judgement, options);
+    if (std::find(counted_models.begin(), counted_models.end(), violation.headline) == counted_models.end()) form.anomalous = anomalous_text(judgement, *violation.headline, options);
+    counted_models.push_back(violation.headline);
+    text += "\n" + violation_text(history, *violation.headline, also_broken(judgement, violation), *violation.counterexample, form);
   }
+  std::string other_counts;
+  for (const ModelAnomalies& found : judgement.anomalies) {
+    const Model& model = *found.list.model;
+    const bool is_told = std::find(counted_models.begin(), counted_models.end(), &model) != counted_models.end();
+    const auto is_headline = [&](const TellingViolation& violation) { return violation.headline == &model; };
+    const bool is_wanted = options.lists_anomalies || std::any_of(violations.begin(), violations.end(), is_headline);
+    const std::string count = is_told || !is_wanted ? "" : anomalous_text(judgement, model, options);
+    if (!count.empty()) other_counts += wrapped("anomalous under " + std::string(model.id) + ": " + count, options.width, "    ").substr(2) + "\n";
+  }
+  text += apart(other_counts);
   text += (violations.empty() ? warnings.others : apart(warnings.others)) + apart(table);
   if (options.witness) {
     for (const Verdict& verdict : judgement.verdicts) {

@@ -28,6 +28,7 @@ struct TextOptions {
   std::string longer_search = {};  ///< the command that goes on with the models that stayed unknown; may be empty
   const FilePlaces* places = nullptr;  ///< as in ViolationForm
   bool offers_proof = true;  ///< as in ViolationForm
+  bool lists_anomalies = false;  ///< the user has passed --anomalies
 };
 
 /// The report on one history, the answer first. Of a classification: what holds and what is violated, the violations, then a line for each

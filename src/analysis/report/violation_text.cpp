@@ -56,12 +56,13 @@ class ViolationBlock {
     return text.empty() ? text : wrapped_within(printable(text), width_, kBodyIndent, lines) + "\n";
   }
 
-  /// What went wrong and why. With two remarks the limits add up to 17 lines.
+  /// What went wrong and why. With two remarks the limits add up to 19 lines, which they hardly ever reach together.
   [[nodiscard]] std::string story() const {
     std::string text = paragraph(counterexample_.explanation, 7);
     if (counterexample_.cause) text += paragraph("cause: " + *counterexample_.cause, 4);
     if (const std::string nearby = meanwhile_text(history_, counterexample_); !nearby.empty()) text += paragraph("meanwhile: " + nearby, 2);
     for (const std::string& remark : counterexample_.remarks) text += paragraph(remark, 2);
+    if (!form_.anomalous.empty()) text += paragraph("anomalous: " + form_.anomalous, 2);
     return text;
   }
 

@@ -26,6 +26,7 @@ struct ViolationForm {
   const FilePlaces* places = nullptr;  ///< set if the history was joined from several files; borrowed
   bool folder = false;                 ///< true if the history is a directory of files, so a line number alone is ambiguous
   bool offers_proof = true;            ///< true if the current clio command has the option --proof
+  std::string anomalous = {};          ///< how many reads are anomalous under the model; may be empty
 };
 
 /// Returns a line such as "linearizable is violated: stale read; also violated: cache", indented by two spaces and ending with a newline.

@@ -61,7 +61,7 @@ void redirect_standard_streams() {
 std::vector<std::string> receive_arguments(std::FILE* requests, std::size_t bytes) {
   std::string text(bytes, '\0');
   require_step(std::fread(text.data(), 1, bytes, requests) == bytes, "cannot read the arguments");
-  std::vector<std::string> arguments{"check"};
+  std::vector<std::string> arguments{"check", "--no-counts"};
   std::istringstream words(text);
   for (std::string word; std::getline(words, word, '\0');) arguments.push_back(word);
   return arguments;

@@ -12,6 +12,7 @@
 #include <ostream>
 #include <span>
 
+#include "src/analysis/report/anomaly_rows.hpp"
 #include "src/apps/cli/check/certificate_limits.hpp"
 #include "src/apps/cli/command.hpp"
 #include "src/apps/cli/options/options.hpp"
@@ -53,6 +54,7 @@ constexpr const char* kCheckFooter = R"(Examples:
   clio check -m linearizable history.jsonl        exit with 1 if the history is not linearizable
   clio check -m causal,sequential --json runs/    check each history in a directory, print JSON
   clio check --report report.html history.jsonl   write a report to explore in a browser
+  clio check --anomalies reads.csv history.jsonl  list every anomalous read, with its cause
   clio check --join logs/                         combine the clients' logs into one history
   clio check -m bounded-staleness --staleness 500ms history.jsonl
 
@@ -124,6 +126,8 @@ class CheckCommand final : public Command {
     CLI::Option* picture = command.add_flag("--picture", picture_, "Draw every counterexample as a diagram with arrows")->default_str("on a terminal, if the arrows fit")->group(kOutput);
     command.add_flag("--no-picture", no_picture_, "Never draw counterexamples as diagrams with arrows")->group(kOutput)->excludes(picture);
     command.add_option("--report", report_, "Write an HTML report with the verdicts and a timeline")->type_name("OUT");
+    CLI::Option* anomalies = command.add_option("--anomalies", anomalies_, "List every anomalous read with its cause, as CSV if OUT ends in .csv, and otherwise as JSON Lines")->type_name("OUT");
+    command.add_flag("--no-counts", no_counts_, "Do not count the anomalous reads, unless --anomalies lists them")->group(kOutput);
     command.add_option("--trace", trace_, "Include this trace from 'clio record --trace' in the HTML report. Requires --report and a single history")->default_str("trace.jsonl beside the history")->type_name("FILE")->group(kOutput);
     command.add_option("--dot", dot_, "Write the counterexamples as a Graphviz graph")->type_name("OUT")->group(kOutput);
     command.add_option("--certificate", certificate_, "Write a certificate: a proof of the verdict that 'clio verify' can check. Requires one model and one history")->type_name("OUT")->group(kOutput);
@@ -141,7 +145,7 @@ class CheckCommand final : public Command {
     input_.add_reading(command);
     slice_.add(command);
     command.add_option("--shard", shard_, "Split the keys into N shards and check only shard K, as in --shard 3/8. Prints JSON for --merge")->type_name("K/N")->group(kSeveral);
-    command.add_flag("--merge", merge_, "Combine the results of all shards. Pass the JSON files from --shard as the PATHs")->excludes(json_file)->group(kSeveral);
+    command.add_flag("--merge", merge_, "Combine the results of all shards. Pass the JSON files from --shard as the PATHs")->excludes(json_file, anomalies)->group(kSeveral);
     CLI::Option* join = command.add_flag("--join", join_, "Check all files together, as parts of one run")->excludes("--shard", "--merge")->group(kSeveral);
     command.add_flag("--separate", separate_, "Check each file alone, even if the files look like parts of one run")->excludes(join)->group(kSeveral);
     add_choice(command, "--join-processes", join_processes_, {"shared", "per-file"}, "With --join, how to treat a process name that appears in several files: as one client (shared), or as a different client in each file (per-file)")->default_str("stop with an error if the choice matters")->needs(join)->group(kSeveral);
@@ -170,17 +174,22 @@ class CheckCommand final : public Command {
     OutputFile* const junit = output("--junit", junit_, Derived::junit);
     OutputFile* const json = output("--json-file", json_file_, Derived::verdicts);
     OutputFile* const certificate = output("--certificate", certificate_, Derived::certificate);
+    OutputFile* const anomalies = output("--anomalies", anomalies_, Derived::anomalies);
+    std::optional<AnomalyRows> rows;
+    if (anomalies) rows.emplace(anomalies->stream(), form_of_anomalies());
     std::optional<HtmlReport> html;
     if (page) html.emplace(page->stream());
     text_ = {.palette = colour_.palette(console), .witness = witness_, .width = console.out_is_terminal || picture_ ? std::min<std::size_t>(100, terminal_width(console)) : 100};
     text_.arrows = picture_ ? Arrows::always : console.out_is_terminal && !no_picture_ ? Arrows::if_they_fit : Arrows::never;
     text_.proof = proof_;
+    text_.lists_anomalies = anomalies != nullptr;
     text_.places = &places_;
 
     const std::size_t histories = join_ ? 1 : inputs.size();
     const bool alone = histories <= 1;
     text_.alone = alone;
     in_short_ = !alone && models_.empty() && !picture_ && !no_picture_ && !witness_ && !proof_;
+    question.counting = counting();
     const unsigned side_by_side = alone ? 1 : limits_.jobs();
     reading.jobs = question.options.limits.jobs = alone ? limits_.jobs() : 1;
     Judgement refusal;  // of files that may be parts of one run
@@ -223,11 +232,13 @@ class CheckCommand final : public Command {
                 longer_search(*command_, join_ ? input_.given() : std::vector{judgement.path}, open_models(judgement.verdicts));
             report(judgement, question.options.limits, console);
             if (json) json->stream() << judgement_json(judgement, json_options_) << '\n';
+            if (rows && judgement.judged()) rows->add(judgement, question.options, places_);
             if (html) html->add(judgement, extras_of(judgement));
             if (certificate && judgement.judged()) certify(judgement, *certificate, console);
           });
       if (!parts.paths().empty() && !StopOnSignal::asked().load()) {
         question.decided = nullptr;
+        question.counting = Counting::none;
         question.options.explain = question.measure_staleness = question.warn = false;
         std::vector<Input> together;
         for (const std::string& path : parts.paths()) together.push_back({.path = path, .error = std::nullopt});
@@ -244,6 +255,7 @@ class CheckCommand final : public Command {
     if (json) json->commit();
     // Where no file was there to be read, there is nothing to report. A history that cannot be read is reported: CI shows it.
     if (std::all_of(inputs.begin(), inputs.end(), [](const Input& input) { return input.error.has_value(); })) return outcome_;
+    if (anomalies && has_judged_) anomalies->commit();
     if (html) {
       html->finish();
       page->commit();
@@ -300,6 +312,18 @@ class CheckCommand final : public Command {
     return question;
   }
 
+  [[nodiscard]] Counting counting() const {
+    if (!anomalies_.empty()) return Counting::all;
+    if (no_counts_ || no_explain_ || !shard_.empty()) return Counting::none;
+    if (json_ || !json_file_.empty() || !report_.empty()) return Counting::all_briefly;
+    return in_short_ ? Counting::none : Counting::explained_if_quick;
+  }
+
+  [[nodiscard]] AnomalyRows::Form form_of_anomalies() const {
+    const std::string extension = CLI::detail::to_lower(std::filesystem::path(anomalies_).extension().string());
+    return extension == ".csv" ? AnomalyRows::Form::csv : AnomalyRows::Form::json_lines;
+  }
+
   /// Reads and judges a share of the keys, where models allow it.
   void take_share(const Question& question, const std::vector<Input>& inputs, ReadOptions& reading) {
     const Shard shard = usable(shard_named(shard_), "--shard: ");
@@ -310,8 +334,8 @@ class CheckCommand final : public Command {
       const char* const why = *model == kEventual ? " needs the final reads of all keys" : " depends on the order of operations across keys";
       throw UsageError("--shard: " + std::string(model->id) + why + ", so it cannot be checked in shards. Only linearizable, cache, regular and bounded-staleness can be checked one key at a time");
     }
-    for (const std::string* output : {&certificate_, &report_, &dot_, &junit_}) {
-      if (!output->empty()) throw UsageError("--shard cannot be used with --certificate, --report, --dot or --junit, because a shard only prints a partial result for --merge");
+    for (const std::string* output : {&certificate_, &report_, &dot_, &junit_, &anomalies_}) {
+      if (!output->empty()) throw UsageError("--shard cannot be used with --certificate, --report, --dot, --junit or --anomalies, because a shard only prints a partial result for --merge");
     }
     std::error_code unknown;
     json_options_ = {.shard = text_of(shard), .bytes = std::filesystem::file_size(inputs.front().path, unknown), .content_digest = digest_of_content(inputs.front().path)};
@@ -369,6 +393,7 @@ class CheckCommand final : public Command {
     ++counts_[static_cast<std::size_t>(exit_status_of(judgement))];
     outcome_ = worse(outcome_, exit_status_of(judgement));
     if (judgement.judged()) tally_.add(judgement);
+    has_judged_ = has_judged_ || judgement.judged();
     if (!dot_.empty()) dot_clusters_ += dot_cluster(judgement);
     if (!junit_.empty()) junit_suites_ += junit_suite(judgement, text_.longer_search, &places_);
     if (json_) {
@@ -451,9 +476,9 @@ class CheckCommand final : public Command {
   bool merge_ = false, join_ = false, separate_ = false, allow_untested_ = false, no_future_reads_ = false;
   std::string join_processes_, join_times_;
   JsonOptions json_options_;
-  bool events_ = false, no_explain_ = false, proof_ = false;
+  bool events_ = false, no_explain_ = false, no_counts_ = false, proof_ = false;
   bool json_ = false, witness_ = false, picture_ = false, no_picture_ = false;
-  std::string report_, trace_, dot_, junit_, json_file_, certificate_;
+  std::string report_, trace_, dot_, junit_, json_file_, certificate_, anomalies_;
 
   TextOptions text_;
   FilePlaces places_;  ///< with --join
@@ -461,7 +486,7 @@ class CheckCommand final : public Command {
   std::array<std::size_t, 5> counts_{};
   ViolationTally tally_;
   std::size_t reported_ = 0;
-  bool warned_ = false;
+  bool warned_ = false, has_judged_ = false;
   bool in_short_ = false;  ///< many histories are classified: a few lines each
   std::string dot_clusters_, junit_suites_;
 };

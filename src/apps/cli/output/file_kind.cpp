@@ -13,6 +13,7 @@
 
 #include "adapters/format.hpp"
 #include "checker/models/catalogue.hpp"
+#include "src/analysis/report/anomaly_rows.hpp"
 
 namespace clio {
 namespace {
@@ -29,9 +30,10 @@ constexpr std::array<std::string_view, 1> kCharts{".json"};
 constexpr std::array<std::string_view, 1> kDrawing{".txt"};
 constexpr std::array<std::string_view, 1> kTrace{".trace"};
 constexpr std::array<std::string_view, 1> kVerdicts{".json"};
+constexpr std::array<std::string_view, 2> kAnomalies{".csv", ".jsonl"};
 
 constexpr std::array kDerived{Derived::page, Derived::graph,  Derived::junit,   Derived::certificate, Derived::svg,
-                              Derived::tikz, Derived::charts, Derived::drawing, Derived::trace};
+                              Derived::tikz, Derived::charts, Derived::drawing, Derived::trace,       Derived::anomalies};
 
 char small(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
@@ -106,6 +108,7 @@ const DerivedNames& names_of(Derived kind) {
       {"a drawing", "drawing.txt", Extensions(kDrawing)},
       {"a trace", "run.trace", Extensions(kTrace)},
       {"verdicts in JSON", "verdicts.json", Extensions(kVerdicts)},
+      {"a list of anomalous reads", "anomalies.csv", Extensions(kAnomalies)},
       {"a history from 'clio record'", "history.jsonl", {}},
       {"a packet capture", "run.pcapng", {}},
       {"a run's coverage", "tested.json", {}},
@@ -139,6 +142,7 @@ bool is_derived(Derived kind, std::string_view path, std::string_view beginning)
     case Derived::drawing: return is_drawing(path, beginning);
     case Derived::trace: return beginning.starts_with("{\"at\":") && beginning.find("\"event\":") != std::string_view::npos;
     case Derived::verdicts: return beginning.starts_with(R"({"schema":1,"history":)");
+    case Derived::anomalies: return AnomalyRows::has_written(beginning);
     case Derived::recorded:  // a scenario has its own description
       return beginning.starts_with("{\"clio\":") &&
              (has(R"("about":"clio record )") || (has("\"about\":") && has(R"("clock":{"uncertainty":0},"time_unit":"us")")));

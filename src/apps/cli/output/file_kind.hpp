@@ -19,6 +19,7 @@ enum class Derived {
   drawing,
   trace,
   verdicts,
+  anomalies,
   recorded,
   capture,
   coverage,

@@ -1,0 +1,23 @@
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+namespace clio {
+
+/// How replication caused an anomalous read (docs/anomalies.md).
+enum class CauseCode : std::uint8_t {
+  unknown,            ///< the recording has no evidence
+  lag,                ///< the replica got the write later
+  failover,           ///< the write was lost in a failover
+  dependency,         ///< a write became visible before one that it depends on
+  concurrent_writes,  ///< replicas ordered concurrent writes differently
+  client_moved,       ///< the client moved to a node that lacked what it had seen or written
+};
+
+/// The name in JSON and CSV, such as "concurrent-writes".
+[[nodiscard]] std::string_view name_of(CauseCode code);
+/// The words after a number, as in "32 lost in a failover".
+[[nodiscard]] std::string_view in_words(CauseCode code);
+
+}  // namespace clio

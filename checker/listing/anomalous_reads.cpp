@@ -1,0 +1,288 @@
+// The definition needs one check for each read. This search needs far fewer, because a set of reads is the right list exactly if
+//   (a) the history without them does not violate the model, and
+//   (b) each of them has a counterexample in which all other reads are earlier and are not in the set.
+// That follows by induction over the reads, since removing a read never causes a violation.
+//
+// The search checks the history, and *blames* the latest read of each counterexample. Later reads whose counterexamples contain the blamed
+// read are released, which keeps (b) true. Each step blames an earlier read than it releases, so the search ends. It ends when (a) holds.
+//
+// Most counterexamples are local, so the search first finds them in small windows (windows.hpp). It tries wider windows only if the whole
+// history still violates the model. Windows only save time: they cannot change the list.
+//
+// Tested by tests/oracle/anomalous_reads_test.cpp.
+
+#include "checker/listing/anomalous_reads.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <utility>
+
+#include "checker/history/final_reads.hpp"
+#include "checker/kafka/kafka.hpp"
+#include "checker/listing/part_checks.hpp"
+#include "checker/listing/settled_versions.hpp"
+#include "checker/minimise/removal.hpp"
+#include "checker/objects/small.hpp"
+#include "checker/textbook/textbook.hpp"
+
+namespace clio::listing {
+namespace {
+
+using Extent = AnomalyList::Extent;
+using Lanes = Windows::Lanes;
+
+constexpr std::size_t kNarrowestWindow = 64;  // operations
+constexpr std::size_t kWindowGrowth = 8;
+constexpr std::size_t kClosureMax = 4;  // times the window's width
+constexpr double kShareOfFirstAttempt = 0.7;
+
+/// False if every update is a plain write, add, remove or append, which no order can contradict.
+bool updates_may_violate(const BaseRelations& relations) {
+  const History& history = relations.history();
+  const Object object = history.object();
+  const bool have_results = object == Object::queue || object == Object::stack || object == Object::mutex || object == Object::user;
+  return have_results || relations.has_cas() || history.header().version_order;
+}
+
+class Search {
+ public:
+  Search(const BaseRelations& relations, const Model& model, const CheckOptions& options, std::uint64_t operations_max)
+      : relations_(relations),
+        history_(relations.history()),
+        model_(model),
+        windows_(relations, model),
+        checks_(history_, model, windows_, options, operations_max),
+        is_kept_(history_.size(), true) {
+    for (const Lanes lanes : {Lanes::one_for_each_key, Lanes::one_for_all_keys}) add_sweeps(lanes);
+  }
+
+  AnomalyList run() {
+    const std::size_t all = windows_.ranked().size();
+    const Answer of_updates = history_.transactional() ? Answer::violated : answer_of_updates();
+    std::size_t decided = 0;
+    if (of_updates == Answer::violated) {
+      extent_ = Extent::disjoint;
+      if (!settle(all, 1)) extent_ = Extent::first_disjoint;
+      decided = all;
+    } else if (of_updates == Answer::satisfied) {
+      decided = settle(all, kShareOfFirstAttempt) ? all : longest_decided_prefix();
+    }
+    AnomalyList list{.model = &model_, .extent = decided == all ? extent_ : Extent::first_reads, .operations = {}};
+    for (auto& [rank, blamed] : blamed_) {
+      if (rank < decided) list.operations.push_back(std::move(blamed));
+    }
+    list.reads = reads_before(all);
+    list.decided_reads = list.is_of_reads() ? reads_before(decided) : 0;
+    return list;
+  }
+
+ private:
+  /// One pass over the lanes with windows of one width.
+  struct Sweep {
+    Lanes lanes;
+    std::size_t width;
+    std::size_t done = 0;  // the rank up to which it has run
+  };
+
+  void add_sweeps(Lanes lanes) {
+    if (windows_.closure() == Windows::Closure::everything) return;
+    if (lanes == Lanes::one_for_all_keys ? model_.scope == Scope::per_key : history_.transactional()) return;
+    std::size_t longest = 0;
+    for (const std::span<const OpId> lane : windows_.lanes(lanes)) longest = std::max(longest, lane.size());
+    for (std::size_t width = kNarrowestWindow; 2 * width < windows_.ranked().size(); width *= kWindowGrowth) {
+      sweeps_.push_back({lanes, width});
+      if (width >= longest) break;
+    }
+  }
+
+  [[nodiscard]] bool is_answered(OpId op) const { return is_answered_read(history_, op); }
+  [[nodiscard]] std::size_t reads_before(std::size_t end) const {
+    const std::span<const OpId> first = windows_.ranked().first(end);
+    return static_cast<std::size_t>(std::count_if(first.begin(), first.end(), [&](OpId op) { return is_answered(op); }));
+  }
+
+  /// Checks all updates together with the kept reads that rank before `end`.
+  Finding check_whole(std::size_t end) {
+    std::vector<bool> is_kept = is_kept_;
+    for (const OpId op : windows_.ranked().subspan(end)) {
+      if (is_answered(op)) is_kept[index(op)] = false;
+    }
+    return checks_.whole(is_kept);
+  }
+
+  Answer answer_of_updates() { return updates_may_violate(relations_) ? check_whole(0).answer : Answer::satisfied; }
+
+  /// Decides the reads that rank before `end`. Returns false if a check is undecided, or once `share` of the limits is used.
+  bool settle(std::size_t end, double share) {
+    for (std::size_t violations = 0; checks_.used() < share; ++violations) {
+      Finding finding = check_whole(end);
+      if (finding.answer != Answer::violated) return finding.answer == Answer::satisfied;
+      const KeyId key = history_.key(finding.core.front());
+      const bool is_on_one_key = std::all_of(finding.core.begin(), finding.core.end(), [&](OpId op) { return history_.key(op) == key; });
+      if (!blame(std::move(finding.core))) return false;
+      if (violations > 0) run_next_sweep(is_on_one_key ? Lanes::one_for_each_key : Lanes::one_for_all_keys, end, share);
+    }
+    return false;
+  }
+
+  /// Short prefixes are usually much easier, so the prefix doubles until a check fails. A bisection follows.
+  std::size_t longest_decided_prefix() {
+    std::size_t decided = 0, undecided = windows_.ranked().size();
+    while (decided + 1 < undecided && checks_.used() < 1) {
+      const std::size_t end = std::min(2 * decided + kNarrowestWindow * kWindowGrowth, decided + (undecided - decided) / 2);
+      (settle(end, 1) ? decided : undecided) = end;
+    }
+    return decided;
+  }
+
+  void run_next_sweep(Lanes lanes, std::size_t end, double share) {
+    const auto is_next = [&](const Sweep& sweep) { return sweep.lanes == lanes && sweep.done < end; };
+    const auto next = std::find_if(sweeps_.begin(), sweeps_.end(), is_next);
+    if (next == sweeps_.end()) return;
+    for (const std::span<const OpId> lane : windows_.lanes(lanes)) {
+      const auto place_of = [&](std::size_t rank) {
+        const auto found = std::partition_point(lane.begin(), lane.end(), [&](OpId op) { return windows_.rank(op) < rank; });
+        return static_cast<std::size_t>(found - lane.begin());
+      };
+      if (!sweep_lane(lane.first(place_of(end)), place_of(next->done), next->width, share)) return;
+    }
+    next->done = end;
+  }
+
+  /// Each window overlaps the one before it by a quarter of the width. Returns false once `share` of the limits is used.
+  bool sweep_lane(std::span<const OpId> lane, std::size_t from, std::size_t width, double share) {
+    while (from < lane.size()) {
+      const std::size_t begin = from - std::min(from, width / 4), end = std::min(from + width, lane.size());
+      std::vector<OpId> part = part_of(lane.subspan(begin, end - begin));
+      if (part.size() > kClosureMax * width && end < lane.size()) {  // otherwise the sweep would take quadratic time
+        width *= 2;
+        continue;
+      }
+      while (true) {
+        if (checks_.used() >= share) return false;
+        std::erase_if(part, [&](OpId op) { return !is_kept_[index(op)]; });
+        Finding finding = part.empty() ? Finding() : checks_.part(part);
+        if (finding.answer != Answer::violated || !blame(std::move(finding.core))) break;
+      }
+      from = end;
+    }
+    return true;
+  }
+
+  [[nodiscard]] std::vector<OpId> part_of(std::span<const OpId> window) const {
+    std::vector<OpId> operations;
+    // A failed compare-and-set would need all writes of its key.
+    const auto is_wanted = [&](OpId op) { return is_kept_[index(op)] && !is_failed_cas(history_, op); };
+    std::copy_if(window.begin(), window.end(), std::back_inserter(operations), is_wanted);
+    return windows_.closed(std::move(operations));
+  }
+
+  [[nodiscard]] OpId latest_of(std::span<const OpId> operations) const {
+    const auto order = [&](OpId op) { return std::pair(is_answered(op), windows_.rank(op)); };
+    return *std::max_element(operations.begin(), operations.end(), [&](OpId a, OpId b) { return order(a) < order(b); });
+  }
+
+  /// Removes an operation of the core from the later checks. Returns false if that is not possible.
+  bool blame(std::vector<OpId> core) {
+    if (extent_ == Extent::disjoint) {
+      take_disjoint(std::move(core));
+      return true;
+    }
+    core = checks_.with_fewest_reads(std::move(core));
+    const OpId read = latest_of(core);
+    if (!is_answered(read)) return false;  // an incomplete check had accepted the updates
+    is_kept_[index(read)] = false;
+    for (auto [entry, end] = conflicts_.equal_range(read); entry != end; ++entry) release(entry->second, read);
+    conflicts_.erase(read);
+    for (const OpId op : core) {
+      if (op != read && is_answered(op)) conflicts_.emplace(op, read);
+    }
+    blamed_[windows_.rank(read)] = {read, std::move(core)};
+    return true;
+  }
+
+  void release(OpId read, OpId conflicting) {
+    const auto found = blamed_.find(windows_.rank(read));
+    if (found == blamed_.end()) return;
+    const std::vector<OpId>& core = found->second.counterexample;
+    if (!std::binary_search(core.begin(), core.end(), conflicting)) return;  // it has been blamed again, for another reason
+    is_kept_[index(read)] = true;
+    blamed_.erase(found);
+  }
+
+  /// Lists the core unless it shares an operation with a listed one. Either way, later checks cannot find it again.
+  void take_disjoint(std::vector<OpId> core) {
+    const std::optional<Counterexample> explained = checks_.explained(core);
+    const bool is_part =
+        explained && std::all_of(explained->operations.begin(), explained->operations.end(), [&](OpId op) { return is_kept_[index(op)]; });
+    if (is_part) core = explained->operations;
+    is_listed_.resize(history_.size());
+    if (std::none_of(core.begin(), core.end(), [&](OpId op) { return is_listed_[index(op)]; })) {
+      for (const OpId op : core) is_listed_[index(op)] = true;
+      const bool has_suspect = is_part && std::binary_search(core.begin(), core.end(), explained->blamed);
+      const OpId blamed = has_suspect ? explained->blamed : latest_of(core);
+      blamed_[windows_.rank(blamed)] = {blamed, core};
+    }
+    const OpId latest = latest_of(core);
+    if (is_answered(latest)) {
+      is_kept_[index(latest)] = false;
+    } else {
+      remove_update(latest);
+    }
+  }
+
+  /// Also removes whatever could not be explained without the update.
+  void remove_update(OpId update) {
+    std::vector<OpId> on_key;
+    for (const OpId op : relations_.on_key(history_.key(update))) {
+      if (is_kept_[index(op)]) on_key.push_back(op);
+      is_kept_[index(op)] = false;
+    }
+    if (history_.header().version_order || history_.transactional() || model_.change != Change::none) return;  // Removal has no rules
+    const Removal removal(history_, model_, on_key);
+    Removal::Kept kept = removal.start();
+    const std::vector<OpId>& operations = removal.operations();
+    for (std::size_t i = 0; i < operations.size(); ++i) {
+      if (operations[i] == update || !std::binary_search(on_key.begin(), on_key.end(), operations[i])) kept[i] = 0;
+    }
+    removal.trim(kept);
+    for (std::size_t i = 0; i < operations.size(); ++i) is_kept_[index(operations[i])] = kept[i] != 0;
+  }
+
+  const BaseRelations& relations_;
+  const History& history_;
+  const Model& model_;
+  Windows windows_;
+  PartChecks checks_;
+  Extent extent_ = Extent::exact;
+  std::vector<Sweep> sweeps_;
+  std::vector<bool> is_kept_;                         // by operation
+  std::map<std::size_t, AnomalousOperation> blamed_;  // by rank
+  std::multimap<OpId, OpId> conflicts_;               // from a read to the blamed reads whose counterexamples had it
+  std::vector<bool> is_listed_;                       // by operation, for Extent::disjoint: in a counterexample of the list
+};
+
+}  // namespace
+}  // namespace clio::listing
+
+namespace clio {
+
+AnomalyList list_anomalies(const BaseRelations& relations, const Verdict& violated, const CheckOptions& options,
+                           std::uint64_t operations_max) {
+  const History& history = relations.history();
+  const Model& model = *violated.model;
+  // These checks depend on more than a set of operations, so they cannot be repeated on a part.
+  const bool has_parts = !history.has_scans() && !kafka::is_kafka(history.header()) && !textbook::is_schedule_model(model);
+  AnomalyList list{.model = &model, .operations = {}};
+  if (has_parts) list = listing::Search(listing::SettledVersions(relations, model).relations(), model, options, operations_max).run();
+  if (list.operations.empty() && list.extent != AnomalyList::Extent::first_reads && violated.counterexample) {
+    const Counterexample& known = *violated.counterexample;
+    if (list.extent == AnomalyList::Extent::exact) list.extent = AnomalyList::Extent::disjoint;
+    list.decided_reads = 0;
+    list.operations.push_back({known.blamed != kNoOp ? known.blamed : known.operations.back(), known.operations});
+  }
+  return list;
+}
+
+}  // namespace clio

@@ -1,0 +1,174 @@
+// Tested by tests/oracle/anomalous_reads_test.cpp.
+
+#include "checker/listing/part_checks.hpp"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <limits>
+#include <utility>
+
+#include "checker/asynchronous/asynchronous.hpp"
+#include "checker/check.hpp"
+#include "checker/explain/explain.hpp"
+#include "checker/history/bare_part.hpp"
+#include "checker/history/parts.hpp"
+#include "checker/schedule.hpp"
+#include "checker/support/sort_and_unique.hpp"
+
+namespace clio::listing {
+namespace {
+
+// In operations.
+constexpr std::uint64_t kOverheadOfCheck = 64;
+constexpr std::uint64_t kOverheadOfExplaining = 20'000;
+
+Verdict verdict_on(const History& history, const Model& model, const CheckOptions& options) {
+  const BaseRelations relations(history, options.limits.jobs);
+  Verdict verdict = std::move(check(relations, std::array{&model}, options).front());
+  // A part may lack final reads. Then only the condition on the other reads remains.
+  return model == kEventual && !verdict.applies ? asynchronous::nothing_from_nowhere(relations, options) : verdict;
+}
+
+Finding finding_of(Verdict verdict) {
+  Finding finding{.answer = verdict.answer, .reason = std::move(verdict.reason)};
+  if (verdict.counterexample) finding.core = std::move(verdict.counterexample->operations);
+  return finding;
+}
+
+/// The same ids, with the omitted operations marked as failed. That costs much less than a copy.
+History without_omitted(const History& history, const std::vector<bool>& is_kept) {
+  const std::span<const std::uint8_t> recorded = history.columns().flags.all();
+  std::vector<std::uint8_t> flags(recorded.begin(), recorded.end());
+  for (std::size_t i = 0; i < flags.size(); ++i) {
+    if (!is_kept[i]) flags[i] = static_cast<std::uint8_t>(Status::fail);
+  }
+  return changed_view(history, {.flags = std::move(flags)}, history.header().clock_uncertainty);
+}
+
+}  // namespace
+
+PartChecks::PartChecks(const History& history, const Model& model, const Windows& windows, const CheckOptions& options,
+                       std::uint64_t operations_max)
+    : history_(history),
+      model_(model),
+      windows_(windows),
+      options_(options),
+      has_plain_engine_(windows.closure() == Windows::Closure::sources && model.change == Change::none &&
+                        options.future_reads != FutureReads::forbidden),
+      operations_max_(operations_max) {}
+
+double PartChecks::used() const {
+  const Limits& limits = options_.limits;
+  if (limits.interrupted != nullptr && limits.interrupted->load()) return 1;
+  const double of_time = limits.time ? std::chrono::duration<double>(Budget::Clock::now() - start_) / *limits.time : 0;
+  return std::max(of_time, static_cast<double>(operations_) / static_cast<double>(operations_max_));
+}
+
+CheckOptions PartChecks::options_for(std::size_t operations) {
+  operations_ += operations + kOverheadOfCheck;
+  CheckOptions options{.limits = options_.limits, .explain = false, .keep_witnesses = false};
+  if (options_.future_reads == FutureReads::forbidden) options.future_reads = FutureReads::forbidden;
+  Limits& limits = options.limits;
+  limits.progress = nullptr;
+  if (limits.time) limits.time = std::max<std::chrono::nanoseconds>(*limits.time - (Budget::Clock::now() - start_), {}) / 2;
+  return options;
+}
+
+Finding PartChecks::whole(const std::vector<bool>& is_kept) {
+  const CheckOptions options = options_for(history_.size());
+  if (!history_.transactional()) return finding_of(verdict_on(without_omitted(history_, is_kept), model_, options));
+  std::vector<OpId> operations = all_operations(history_);
+  std::erase_if(operations, [&](OpId op) { return !is_kept[index(op)]; });
+  const SubHistory copy = bare_part(history_, operations);
+  Finding finding = finding_of(verdict_on(copy.history, model_, options));
+  finding.core = in_whole(copy, std::move(finding.core));
+  return finding;
+}
+
+Finding PartChecks::part(std::span<const OpId> operations) {
+  CheckOptions options = options_for(operations.size());
+  options.limits.jobs = 1;
+  options.limits.search_steps = short_turn(operations.size());
+  const SubHistory copy = bare_part(history_, operations);
+  Budget budget(options.limits);
+  Finding finding =
+      has_plain_engine_ ? decide_by_schedule(copy.history, model_, budget) : finding_of(verdict_on(copy.history, model_, options));
+  if (has_plain_engine_ && finding.answer == Answer::violated) (void)unexplained_core(copy.history, model_, finding.core, options.limits);
+  finding.core = in_whole(copy, std::move(finding.core));
+  return finding;
+}
+
+std::vector<OpId> PartChecks::checkable(std::vector<OpId> core) const {
+  if (has_plain_engine_) return core;
+  return windows_.closed(std::move(core));
+}
+
+std::vector<OpId> PartChecks::with_fewest_reads(std::vector<OpId> core) {
+  std::vector<OpId> reads, updates;
+  std::partition_copy(core.begin(), core.end(), std::back_inserter(reads), std::back_inserter(updates),
+                      [&](OpId op) { return is_answered_read(history_, op); });
+  std::sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return windows_.rank(a) < windows_.rank(b); });
+  // The reads from `open` on are necessary. Each success doubles the number of reads that the next attempt removes.
+  for (std::size_t open = reads.size(), step = 1; open > 0 && reads.size() > 1 && used() < 1;) {
+    step = std::min({step, open, reads.size() - 1});
+    std::vector<OpId> fewer = reads;
+    const auto removed_end = fewer.begin() + static_cast<std::ptrdiff_t>(open);
+    fewer.erase(removed_end - static_cast<std::ptrdiff_t>(step), removed_end);
+    std::vector<OpId> operations = updates;
+    operations.insert(operations.end(), fewer.begin(), fewer.end());
+    sort_and_unique(operations);
+    if (Finding finding = part(checkable(std::move(operations))); finding.answer == Answer::violated) {
+      core = std::move(finding.core);
+      reads = std::move(fewer);
+      open -= step;
+      step *= 2;
+    } else if (step > 1) {
+      step /= 2;
+    } else {
+      --open;
+    }
+  }
+  return core;
+}
+
+std::optional<Counterexample> PartChecks::explained(std::vector<OpId> core) {
+  core = checkable(std::move(core));
+  std::optional<Counterexample> found = explanation_of(core);
+  if (!found || found->anomaly != Anomaly::thin_air_read) return found;
+  // The value may be that of a failed update, which no core has.
+  if (!failed_) {
+    failed_ = all_operations(history_);
+    std::erase_if(*failed_, [&](OpId op) { return history_.status(op) != Status::fail; });
+  }
+  const KeyId key = history_.key(found->blamed != kNoOp ? found->blamed : found->operations.back());
+  std::copy_if(failed_->begin(), failed_->end(), std::back_inserter(core), [&](OpId op) { return history_.key(op) == key; });
+  sort_and_unique(core);
+  return explanation_of(core);
+}
+
+std::optional<Counterexample> PartChecks::explanation_of(std::span<const OpId> operations) {
+  CheckOptions options = options_for(operations.size() + kOverheadOfExplaining);
+  options.explain = true;
+  Limits& limits = options.limits;
+  limits.jobs = 1;
+  if (limits.time) limits.explain_time = std::min(*limits.time, limits.explain_time.value_or(*limits.time));
+  const SubHistory copy = bare_part(history_, operations);
+  std::optional<Counterexample> found = verdict_on(copy.history, model_, options).counterexample;
+  if (!found) return std::nullopt;
+  found->operations = in_whole(copy, std::move(found->operations));
+  found->shown = in_whole(copy, std::move(found->shown));
+  if (found->blamed != kNoOp) found->blamed = copy.origin[index(found->blamed)];
+  for (Edge& edge : found->cycle) {
+    if (edge.key) {
+      const std::vector<OpId> all = all_operations(copy.history);
+      const OpId on_key = *std::find_if(all.begin(), all.end(), [&](OpId op) { return copy.history.key(op) == *edge.key; });
+      edge.key = history_.key(copy.origin[index(on_key)]);
+    }
+    edge.from = copy.origin[index(edge.from)];
+    edge.to = copy.origin[index(edge.to)];
+  }
+  return found;
+}
+
+}  // namespace clio::listing

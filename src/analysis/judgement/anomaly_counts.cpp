@@ -1,0 +1,91 @@
+// The brief limits count operations, so that the output does not depend on the machine. Their time limit is only a safeguard for objects
+// whose checks are slow.
+//
+// Tested by tests/apps/cli/anomalies_test.cpp.
+
+#include "src/analysis/judgement/anomaly_counts.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <limits>
+#include <map>
+
+#include "checker/engines/stage.hpp"
+#include "src/analysis/judgement/judgement.hpp"
+#include "src/analysis/judgement/violations.hpp"
+
+namespace clio {
+namespace {
+
+constexpr std::uint64_t kQuickOperations = 1'500'000, kBriefOperations = 4'000'000;
+constexpr std::uint64_t kChecksOfWholeMin = 4;  // a list seldom needs fewer
+constexpr std::chrono::seconds kQuickTime{1}, kBriefTime{3};
+
+std::vector<const Verdict*> counted_verdicts(const Judgement& judgement, Counting counting) {
+  const std::vector<TellingViolation> explained =
+      counting == Counting::explained_if_quick ? telling_violations(judgement) : std::vector<TellingViolation>();
+  std::vector<const Verdict*> verdicts;
+  for (const Verdict& verdict : judgement.verdicts) {
+    const auto is_headline = [&](const TellingViolation& violation) { return *violation.headline == *verdict.model; };
+    const bool is_wanted = counting != Counting::explained_if_quick || std::any_of(explained.begin(), explained.end(), is_headline);
+    if (verdict.answer == Answer::violated && is_wanted) verdicts.push_back(&verdict);
+  }
+  return verdicts;
+}
+
+template <class Id>
+std::vector<std::pair<Id, std::size_t>> largest_first(const std::map<Id, std::size_t>& counts) {
+  std::vector<std::pair<Id, std::size_t>> sorted(counts.begin(), counts.end());
+  std::stable_sort(sorted.begin(), sorted.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
+  return sorted;
+}
+
+}  // namespace
+
+std::vector<ModelAnomalies> anomalies_of(const Judgement& judgement, const BaseRelations& relations, CheckOptions options,
+                                         Counting counting) {
+  const std::vector<const Verdict*> verdicts =
+      counting == Counting::none ? std::vector<const Verdict*>() : counted_verdicts(judgement, counting);
+  if (verdicts.empty()) return {};
+  Limits& limits = options.limits;
+  if (!limits.time) limits.time = limits.search_time;
+  std::uint64_t operations_max = std::numeric_limits<std::uint64_t>::max();
+  if (counting != Counting::all) {
+    const bool is_quick = counting == Counting::explained_if_quick;
+    const std::chrono::nanoseconds time = is_quick ? kQuickTime : kBriefTime;
+    operations_max = is_quick ? kQuickOperations / verdicts.size() : kBriefOperations;
+    limits.time = std::min(time, limits.time.value_or(time));
+    limits.search_steps = short_turn(relations.participant_count());
+  }
+  const bool can_finish = relations.history().size() <= operations_max / kChecksOfWholeMin;
+  std::optional<Causes> causes;
+  std::vector<ModelAnomalies> all;
+  for (const Verdict* verdict : verdicts) {
+    ModelAnomalies& found = all.emplace_back();
+    found.list = {.model = verdict->model, .extent = AnomalyList::Extent::first_reads, .operations = {}};
+    if (can_finish) found.list = list_anomalies(relations, *verdict, options, operations_max);
+    for (const AnomalousOperation& one : found.list.operations) {
+      if (!causes) causes.emplace(relations);
+      found.causes.push_back(causes->of(one.op, *verdict->model, one.counterexample));
+    }
+  }
+  return all;
+}
+
+const ModelAnomalies* anomalies_under(const Judgement& judgement, const Model& model) {
+  const auto is_of_model = [&](const ModelAnomalies& one) { return *one.list.model == model; };
+  const auto found = std::find_if(judgement.anomalies.begin(), judgement.anomalies.end(), is_of_model);
+  return found == judgement.anomalies.end() ? nullptr : &*found;
+}
+
+AnomalyCounts counts_of(const History& history, const ModelAnomalies& anomalies) {
+  std::map<NodeId, std::size_t> by_node;
+  std::map<CauseCode, std::size_t> by_cause;
+  for (const AnomalousOperation& one : anomalies.list.operations) {
+    if (history.node(one.op) != kNoNode) ++by_node[history.node(one.op)];
+  }
+  for (const ReadCause& cause : anomalies.causes) ++by_cause[cause.code];
+  return {largest_first(by_node), largest_first(by_cause)};
+}
+
+}  // namespace clio

@@ -1,0 +1,45 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "checker/causes/causes.hpp"
+#include "checker/listing/anomalous_reads.hpp"
+
+namespace clio {
+
+struct Judgement;
+
+/// For which violated models the anomalous reads are listed, and at what cost.
+enum class Counting : std::uint8_t {
+  none,
+  explained_if_quick,  ///< the models that a report explains; together they add a fraction of a second
+  all_briefly,         ///< every model, for about a second each
+  all,                 ///< every model, within the limits of the check
+};
+
+/// The anomalous reads under one model, with their causes.
+struct ModelAnomalies {
+  AnomalyList list;
+  std::vector<ReadCause> causes;  ///< one for each entry of `list.operations`
+};
+
+/// The numbers that summarise a list. Nodes and causes are sorted by their counts, the largest first.
+struct AnomalyCounts {
+  std::vector<std::pair<NodeId, std::size_t>> by_node;
+  std::vector<std::pair<CauseCode, std::size_t>> by_cause;
+};
+
+/// Lists the anomalous reads for the violated verdicts of a judgement, in their order. `relations` are those of its history.
+[[nodiscard]] std::vector<ModelAnomalies> anomalies_of(const Judgement& judgement, const BaseRelations& relations, CheckOptions options,
+                                                       Counting counting);
+
+/// Null if the anomalous reads were not listed for this model.
+[[nodiscard]] const ModelAnomalies* anomalies_under(const Judgement& judgement, const Model& model);
+
+[[nodiscard]] AnomalyCounts counts_of(const History& history, const ModelAnomalies& anomalies);
+
+}  // namespace clio

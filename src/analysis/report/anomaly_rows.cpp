@@ -1,0 +1,154 @@
+// Tested by tests/apps/cli/anomalies_test.cpp.
+
+#include "src/analysis/report/anomaly_rows.hpp"
+
+#include <array>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "checker/history/duration.hpp"
+#include "checker/history/final_reads.hpp"
+#include "checker/history/user_object.hpp"
+#include "checker/objects/small.hpp"
+#include "src/analysis/report/anomaly_summary.hpp"
+#include "src/analysis/report/json.hpp"
+#include "src/support/text/joined.hpp"
+
+namespace clio {
+namespace {
+
+using RowJson = nlohmann::ordered_json;
+
+constexpr auto kRowColumns = std::to_array<std::string_view>({"model",
+                                                              "anomaly",
+                                                              "cause",
+                                                              "exact",
+                                                              "history",
+                                                              "line",
+                                                              "operation",
+                                                              "process",
+                                                              "node",
+                                                              "op",
+                                                              "key",
+                                                              "argument",
+                                                              "value",
+                                                              "call",
+                                                              "return",
+                                                              "missed_line",
+                                                              "missed_operation",
+                                                              "missed_value",
+                                                              "missed_age",
+                                                              "time_unit",
+                                                              "conflicting_lines",
+                                                              "conflicting_operations"});
+using RowCells = std::array<RowJson, kRowColumns.size()>;
+
+/// A spreadsheet runs a cell that begins with one of these characters as a formula, even in quotes.
+std::string quoted_for_csv(std::string_view text) {
+  const std::size_t first = text.find_first_not_of(' ');
+  const bool is_like_formula =
+      first != std::string_view::npos && std::string_view("=+-@\t\r\n").find(text[first]) != std::string_view::npos;
+  std::string cell = is_like_formula ? "\"'" : "\"";
+  for (const char c : text) cell.append(c == '"' ? 2 : 1, c);
+  return cell + '"';
+}
+
+std::string csv_cell_of(const RowJson& cell) {
+  if (cell.is_null()) return {};
+  if (cell.is_string()) return quoted_for_csv(cell.get_ref<const std::string&>());
+  return cell.is_structured() ? quoted_for_csv(json_line(cell)) : cell.dump();
+}
+
+class RowMaker {
+ public:
+  RowMaker(const Judgement& judgement, const FilePlaces& places) : judgement_(judgement), history_(judgement.history()), places_(places) {}
+
+  [[nodiscard]] RowCells row(const AnomalyList& list, const AnomalousOperation& one, const ReadCause& cause, RowJson anomaly) const {
+    const OpId op = one.op, missed = cause.missed;
+    RowJson lines = RowJson::array(), ids = RowJson::array();
+    for (const OpId other : one.counterexample) {
+      if (other == op || !is_read(history_, other)) continue;
+      lines.push_back(line(other));
+      ids.push_back(id(other));
+    }
+    const bool has_age = missed != kNoOp && in_real_time_order(history_, missed, op);
+    return {list.model->id,
+            std::move(anomaly),
+            name_of(cause.code),
+            list.extent == AnomalyList::Extent::exact,
+            places_.paths.empty() ? judgement_.path : places_.paths[place(op).file],
+            line(op),
+            id(op),
+            json_of(history_.process_name(history_.process(op))),
+            history_.node(op) == kNoNode ? RowJson() : json_of(history_.node_name(history_.node(op))),
+            history_.kind(op) == Kind::call ? operation_name(history_, op) : std::string(name_of(history_.kind(op))),
+            json_of(history_.key_name(history_.key(op))),
+            json_of(history_.value_at(history_.kind(op) == Kind::contains ? history_.value(op) : history_.expected(op))),
+            history_.kind(op) == Kind::contains ? RowJson(history_.success(op)) : value(op),
+            history_.timed() ? time(history_.call(op)) : RowJson(),
+            history_.timed() ? time(history_.response(op)) : RowJson(),
+            missed == kNoOp ? RowJson() : line(missed),
+            missed == kNoOp ? RowJson() : id(missed),
+            missed == kNoOp ? RowJson() : value(missed),
+            has_age ? time(history_.call(op) - history_.response(missed)) : RowJson(),
+            time_unit_,
+            std::move(lines),
+            std::move(ids)};
+  }
+
+ private:
+  [[nodiscard]] FilePlaces::Place place(OpId op) const { return places_.of_operation[index(history_.id_in_file(op))]; }
+  [[nodiscard]] RowJson id(OpId op) const { return index(history_.id_in_file(op)); }
+  [[nodiscard]] RowJson value(OpId op) const { return json_of(history_.value_at(history_.value(op))); }
+  [[nodiscard]] RowJson line(OpId op) const {
+    const std::uint32_t number = places_.paths.empty() ? history_.line(op) : place(op).line;
+    return number == 0 ? RowJson() : RowJson(number);
+  }
+  [[nodiscard]] RowJson time(Time moment) const {
+    return moment == kNever || !history_.header().order_for_times.empty() ? RowJson() : time_as_in_file(history_, moment);
+  }
+  [[nodiscard]] RowJson unit_of_file() const {
+    const TimeUnit& unit = history_.header().time_unit;
+    if (!unit.exponent) return nullptr;
+    const std::string one = duration_text(1, {.exponent = *unit.exponent + unit.decimals});
+    return one.starts_with('1') && one.find('0') == std::string::npos ? one.substr(1) : one;
+  }
+
+  const Judgement& judgement_;
+  const History& history_;
+  const FilePlaces& places_;
+  RowJson time_unit_ = unit_of_file();
+};
+
+}  // namespace
+
+AnomalyRows::AnomalyRows(std::ostream& out, Form form) : out_(out), form_(form) {
+  if (form_ == Form::csv) out_ << joined(kRowColumns, ",", [](std::string_view name) { return std::string(name); }) << '\n';
+}
+
+void AnomalyRows::add(const Judgement& judgement, const CheckOptions& options, const FilePlaces& places) {
+  if (judgement.anomalies.empty()) return;
+  const BaseRelations relations(judgement.history());
+  const RowMaker maker(judgement, places);
+  for (const auto& [list, causes] : judgement.anomalies) {
+    const std::vector<std::optional<Anomaly>> anomalies = anomaly_names(relations, list, options);
+    for (std::size_t i = 0; i < list.operations.size(); ++i) {
+      RowCells cells = maker.row(list, list.operations[i], causes[i], anomalies[i] ? RowJson(name_of(*anomalies[i])) : RowJson());
+      if (form_ == Form::csv) {
+        out_ << joined(cells, ",", csv_cell_of) << '\n';
+        continue;
+      }
+      RowJson object;
+      for (std::size_t column = 0; column < cells.size(); ++column) object[std::string(kRowColumns[column])] = std::move(cells[column]);
+      out_ << json_line(object) << '\n';
+    }
+  }
+}
+
+bool AnomalyRows::has_written(std::string_view beginning) {
+  const bool is_json = beginning.starts_with(R"({"model":")") && beginning.find(R"(,"anomaly":)") != std::string_view::npos;
+  return is_json || beginning.starts_with("model,anomaly,cause,");
+}
+
+}  // namespace clio

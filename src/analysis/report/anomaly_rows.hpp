@@ -1,0 +1,31 @@
+#pragma once
+
+#include <cstdint>
+#include <ostream>
+#include <string_view>
+
+#include "src/analysis/judgement/file_places.hpp"
+#include "src/analysis/judgement/judgement.hpp"
+
+namespace clio {
+
+/// Writes one row for each anomalous read and model, for `clio check --anomalies`. docs/anomalies.md describes the columns.
+class AnomalyRows {
+ public:
+  enum class Form : std::uint8_t { json_lines, csv };
+
+  /// Writes the header of a CSV file. Lifetime: borrows `out`.
+  AnomalyRows(std::ostream& out, Form form);
+
+  /// `options` limit the explanations that name the anomalies. `places` is empty unless the history was joined from several files.
+  void add(const Judgement& judgement, const CheckOptions& options, const FilePlaces& places);
+
+  /// True if a file that begins like this was written by this class.
+  [[nodiscard]] static bool has_written(std::string_view beginning);
+
+ private:
+  std::ostream& out_;
+  Form form_;
+};
+
+}  // namespace clio
