@@ -159,15 +159,27 @@ class Search {
         width *= 2;
         continue;
       }
-      while (true) {
+      do {
         if (checks_.used() >= share) return false;
         std::erase_if(part, [&](OpId op) { return !is_kept_[index(op)]; });
-        Finding finding = part.empty() ? Finding() : checks_.part(part);
-        if (finding.answer != Answer::violated || !blame(std::move(finding.core))) break;
-      }
+      } while (blame_in(part));
       from = end;
     }
     return true;
+  }
+
+  /// Returns false if nothing could be blamed.
+  bool blame_in(std::span<const OpId> part) {
+    if (std::none_of(part.begin(), part.end(), [&](OpId op) { return extent_ == Extent::disjoint || is_answered(op); })) return false;
+    std::vector<std::vector<OpId>> cores = checks_.cores_in(part, causal::Wanted::several);
+    std::sort(cores.begin(), cores.end(),
+              [&](const auto& a, const auto& b) { return windows_.rank(latest_of(a)) < windows_.rank(latest_of(b)); });
+    bool has_blamed = false;
+    for (std::vector<OpId>& core : cores) {
+      const bool is_intact = std::all_of(core.begin(), core.end(), [&](OpId op) { return is_kept_[index(op)]; });
+      if (is_intact && blame(std::move(core))) has_blamed = true;
+    }
+    return has_blamed;
   }
 
   [[nodiscard]] std::vector<OpId> part_of(std::span<const OpId> window) const {

@@ -64,9 +64,8 @@ std::vector<std::optional<Anomaly>> anomaly_names(const BaseRelations& relations
       names.emplace_back(known->second);
       continue;
     }
-    const std::optional<Counterexample> explained = checks.used() < 1 ? checks.explained(one.counterexample) : std::nullopt;
-    names.push_back(explained ? std::optional(explained->anomaly) : std::nullopt);
-    if (explained && !shape.empty()) of_shape.emplace(std::move(shape), explained->anomaly);
+    names.push_back(checks.used() < 1 ? checks.anomaly_of(one.counterexample) : std::nullopt);
+    if (names.back() && !shape.empty()) of_shape.emplace(std::move(shape), *names.back());
   }
   return names;
 }

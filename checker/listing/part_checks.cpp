@@ -10,7 +10,9 @@
 
 #include "checker/asynchronous/asynchronous.hpp"
 #include "checker/check.hpp"
+#include "checker/engines/causal/source_search.hpp"
 #include "checker/explain/explain.hpp"
+#include "checker/explain/version_story.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/schedule.hpp"
@@ -20,6 +22,7 @@ namespace clio::listing {
 namespace {
 
 // In operations.
+constexpr std::size_t kValidatedMax = 12;
 constexpr std::uint64_t kOverheadOfCheck = 64;
 constexpr std::uint64_t kOverheadOfExplaining = 20'000;
 
@@ -34,6 +37,18 @@ Finding finding_of(Verdict verdict) {
   Finding finding{.answer = verdict.answer, .reason = std::move(verdict.reason)};
   if (verdict.counterexample) finding.core = std::move(verdict.counterexample->operations);
   return finding;
+}
+
+/// The causal engines find a core for each process in one pass. Returns nullopt unless every read has exactly one possible source.
+std::optional<std::vector<std::vector<OpId>>> causal_cores(const BaseRelations& relations, const Model& model, causal::Wanted wanted,
+                                                           Budget& budget) {
+  const causal::Candidates candidates(relations, model);
+  const causal::CertainSources certain = causal::certain_sources(candidates);
+  if (certain.open != 0 || certain.without_source != kNoOp) return std::nullopt;
+  causal::Ruling ruling = causal::judge_sources(candidates, causal::Events(relations, certain.of), model, budget, wanted);
+  if (ruling.spent) ruling.conflicts.clear();
+  for (std::vector<OpId>& conflict : ruling.conflicts) conflict = causal::closed_under_candidates(candidates, std::move(conflict));
+  return std::move(ruling.conflicts);
 }
 
 /// The same ids, with the omitted operations marked as failed. That costs much less than a copy.
@@ -86,17 +101,22 @@ Finding PartChecks::whole(const std::vector<bool>& is_kept) {
   return finding;
 }
 
-Finding PartChecks::part(std::span<const OpId> operations) {
+std::vector<std::vector<OpId>> PartChecks::cores_in(std::span<const OpId> operations, causal::Wanted wanted) {
   CheckOptions options = options_for(operations.size());
   options.limits.jobs = 1;
   options.limits.search_steps = short_turn(operations.size());
   const SubHistory copy = bare_part(history_, operations);
   Budget budget(options.limits);
-  Finding finding =
-      has_plain_engine_ ? decide_by_schedule(copy.history, model_, budget) : finding_of(verdict_on(copy.history, model_, options));
-  if (has_plain_engine_ && finding.answer == Answer::violated) (void)unexplained_core(copy.history, model_, finding.core, options.limits);
-  finding.core = in_whole(copy, std::move(finding.core));
-  return finding;
+  std::optional<std::vector<std::vector<OpId>>> cores;
+  if (has_plain_engine_ && !searches_order(model_)) cores = causal_cores(BaseRelations(copy.history), model_, wanted, budget);
+  if (!cores) {
+    Finding finding =
+        has_plain_engine_ ? decide_by_schedule(copy.history, model_, budget) : finding_of(verdict_on(copy.history, model_, options));
+    cores.emplace();
+    if (finding.answer == Answer::violated) cores->push_back(std::move(finding.core));
+  }
+  for (std::vector<OpId>& core : *cores) core = in_whole(copy, std::move(core));
+  return *std::move(cores);
 }
 
 std::vector<OpId> PartChecks::checkable(std::vector<OpId> core) const {
@@ -118,8 +138,8 @@ std::vector<OpId> PartChecks::with_fewest_reads(std::vector<OpId> core) {
     std::vector<OpId> operations = updates;
     operations.insert(operations.end(), fewer.begin(), fewer.end());
     sort_and_unique(operations);
-    if (Finding finding = part(checkable(std::move(operations))); finding.answer == Answer::violated) {
-      core = std::move(finding.core);
+    if (auto cores = cores_in(checkable(std::move(operations)), causal::Wanted::first); !cores.empty()) {
+      core = std::move(cores.front());
       reads = std::move(fewer);
       open -= step;
       step *= 2;
@@ -129,7 +149,20 @@ std::vector<OpId> PartChecks::with_fewest_reads(std::vector<OpId> core) {
       --open;
     }
   }
+  // The validator's search grows exponentially. Larger cores are validated only if they are explained.
+  if (has_plain_engine_ && core.size() <= kValidatedMax) (void)unexplained_core(history_, model_, core, {});
   return core;
+}
+
+std::optional<Anomaly> PartChecks::anomaly_of(std::vector<OpId> core) {
+  if (has_plain_engine_) {
+    const SubHistory copy = bare_part(history_, core);
+    Budget budget(options_for(core.size()).limits);
+    const std::optional<Story> story = story_of_versions(copy.history, model_, all_operations(copy.history), decide_by_schedule, budget);
+    if (story && story->anomaly != Anomaly::thin_air_read) return story->anomaly;
+  }
+  const std::optional<Counterexample> found = explained(std::move(core));
+  return found ? std::optional(found->anomaly) : std::nullopt;
 }
 
 std::optional<Counterexample> PartChecks::explained(std::vector<OpId> core) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checker/check_options.hpp"
+#include "checker/engines/causal/theory.hpp"
 #include "checker/engines/engine.hpp"
 #include "checker/listing/windows.hpp"
 
@@ -23,12 +24,14 @@ class PartChecks {
 
   /// Checks the operations for which `is_kept` is true, and validates the evidence. It may use half of the remaining time.
   [[nodiscard]] Finding whole(const std::vector<bool>& is_kept);
-  /// Checks a closed part briefly. The answer `satisfied` is not validated.
-  [[nodiscard]] Finding part(std::span<const OpId> operations);
+  /// Checks a closed part briefly, and returns cores. None means that the part satisfies the model, or that it is too hard.
+  [[nodiscard]] std::vector<std::vector<OpId>> cores_in(std::span<const OpId> operations, causal::Wanted wanted);
   /// Returns a violating part of `core` whose latest read is as early as possible, and that has no unnecessary read.
   [[nodiscard]] std::vector<OpId> with_fewest_reads(std::vector<OpId> core);
-  /// Shrinks and explains a core.
+  /// Shrinks, explains and validates a core.
   [[nodiscard]] std::optional<Counterexample> explained(std::vector<OpId> core);
+  /// Returns the anomaly of explained(). For plain registers it costs much less.
+  [[nodiscard]] std::optional<Anomaly> anomaly_of(std::vector<OpId> core);
 
  private:
   [[nodiscard]] CheckOptions options_for(std::size_t operations);
