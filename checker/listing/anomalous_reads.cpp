@@ -15,6 +15,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <limits>
 #include <map>
 #include <utility>
 
@@ -33,9 +34,10 @@ using Extent = AnomalyList::Extent;
 using Lanes = Windows::Lanes;
 
 constexpr std::size_t kNarrowestWindow = 64;  // operations
-constexpr std::size_t kWindowGrowth = 8;
+constexpr std::size_t kWindowGrowth = 4;
 constexpr std::size_t kClosureMax = 4;  // times the window's width
-constexpr double kShareOfFirstAttempt = 0.7;
+constexpr std::size_t kFewViolations = 2, kAnyNumber = std::numeric_limits<std::size_t>::max();
+constexpr std::size_t kShortestPrefix = 512, kPrefixGrowth = 4;
 
 /// False if every update is a plain write, add, remove or append, which no order can contradict.
 bool updates_may_violate(const BaseRelations& relations) {
@@ -63,10 +65,10 @@ class Search {
     std::size_t decided = 0;
     if (of_updates == Answer::violated) {
       extent_ = Extent::disjoint;
-      if (!settle(all, 1)) extent_ = Extent::first_disjoint;
+      if (!settle(all, kAnyNumber)) extent_ = Extent::first_disjoint;
       decided = all;
     } else if (of_updates == Answer::satisfied) {
-      decided = settle(all, kShareOfFirstAttempt) ? all : longest_decided_prefix();
+      decided = settle(all, kFewViolations) ? all : longest_decided_prefix();
     }
     AnomalyList list{.model = &model_, .extent = decided == all ? extent_ : Extent::first_reads, .operations = {}};
     for (auto& [rank, blamed] : blamed_) {
@@ -82,7 +84,7 @@ class Search {
   struct Sweep {
     Lanes lanes;
     std::size_t width;
-    std::size_t done = 0;  // the rank up to which it has run
+    std::optional<std::size_t> done = std::nullopt;  // the rank up to which it has run; nullopt until it is activated
   };
 
   void add_sweeps(Lanes lanes) {
@@ -113,59 +115,81 @@ class Search {
 
   Answer answer_of_updates() { return updates_may_violate(relations_) ? check_whole(0).answer : Answer::satisfied; }
 
-  /// Decides the reads that rank before `end`. Returns false if a check is undecided, or once `share` of the limits is used.
-  bool settle(std::size_t end, double share) {
-    for (std::size_t violations = 0; checks_.used() < share; ++violations) {
+  /// Decides the reads that rank before `end`. Returns false if a check is undecided, if a limit is reached, or if the whole history has
+  /// more than `violations_max` violations that no window shows.
+  bool settle(std::size_t end, std::size_t violations_max) {
+    for (std::size_t violations = 0;; ++violations) {
+      if (!run_sweeps(end)) return false;
       Finding finding = check_whole(end);
       if (finding.answer != Answer::violated) return finding.answer == Answer::satisfied;
       const KeyId key = history_.key(finding.core.front());
       const bool is_on_one_key = std::all_of(finding.core.begin(), finding.core.end(), [&](OpId op) { return history_.key(op) == key; });
-      if (!blame(std::move(finding.core))) return false;
-      if (violations > 0) run_next_sweep(is_on_one_key ? Lanes::one_for_each_key : Lanes::one_for_all_keys, end, share);
+      if (!blame(std::move(finding.core)) || violations == violations_max) return false;
+      if (violations > 0 && violations_max == kAnyNumber) start_sweep(is_on_one_key ? Lanes::one_for_each_key : Lanes::one_for_all_keys);
     }
-    return false;
   }
 
-  /// Short prefixes are usually much easier, so the prefix doubles until a check fails. A bisection follows.
+  /// Decides longer and longer prefixes, so that a limit leaves a result. If one is too hard, a bisection follows.
   std::size_t longest_decided_prefix() {
-    std::size_t decided = 0, undecided = windows_.ranked().size();
-    while (decided + 1 < undecided && checks_.used() < 1) {
-      const std::size_t end = std::min(2 * decided + kNarrowestWindow * kWindowGrowth, decided + (undecided - decided) / 2);
-      (settle(end, 1) ? decided : undecided) = end;
+    const std::size_t all = windows_.ranked().size();
+    std::size_t undecided = all + 1;
+    while (decided_ + 1 < undecided && checks_.used() < 1) {
+      const std::size_t longer = std::max({kPrefixGrowth * decided_, kShortestPrefix, all / kShortestPrefix});
+      const std::size_t end = std::min(longer, undecided > all ? all : decided_ + (undecided - decided_) / 2);
+      (settle(end, kAnyNumber) ? decided_ : undecided) = end;
     }
-    return decided;
+    return decided_;
   }
 
-  void run_next_sweep(Lanes lanes, std::size_t end, double share) {
-    const auto is_next = [&](const Sweep& sweep) { return sweep.lanes == lanes && sweep.done < end; };
+  /// Activates the narrowest sweep of these lanes that is not yet active.
+  void start_sweep(Lanes lanes) {
+    const auto is_next = [&](const Sweep& sweep) { return sweep.lanes == lanes && !sweep.done; };
     const auto next = std::find_if(sweeps_.begin(), sweeps_.end(), is_next);
-    if (next == sweeps_.end()) return;
-    for (const std::span<const OpId> lane : windows_.lanes(lanes)) {
+    if (next != sweeps_.end()) next->done = decided_;
+  }
+
+  /// The active sweeps advance together, the narrow ones first. A read that a wide window blames then releases few others.
+  /// Returns false if a limit is reached.
+  bool run_sweeps(std::size_t end) {
+    std::size_t reached = end, step = end;
+    for (const Sweep& sweep : sweeps_) {
+      if (sweep.done) reached = std::min(reached, *sweep.done);
+      if (sweep.done && sweep.lanes == Lanes::one_for_all_keys) step = std::max(sweep.width, kNarrowestWindow * history_.key_count() / 4);
+    }
+    while (reached < end) {
+      reached = std::min(reached + step, end);
+      for (Sweep& sweep : sweeps_) {
+        if (sweep.done && *sweep.done < reached) advance(sweep, reached);
+      }
+    }
+    return checks_.used() < 1;
+  }
+
+  void advance(Sweep& sweep, std::size_t end) {
+    for (const std::span<const OpId> lane : windows_.lanes(sweep.lanes)) {
       const auto place_of = [&](std::size_t rank) {
         const auto found = std::partition_point(lane.begin(), lane.end(), [&](OpId op) { return windows_.rank(op) < rank; });
         return static_cast<std::size_t>(found - lane.begin());
       };
-      if (!sweep_lane(lane.first(place_of(end)), place_of(next->done), next->width, share)) return;
+      sweep_lane(lane.first(place_of(end)), place_of(*sweep.done), sweep.width);
     }
-    next->done = end;
+    sweep.done = end;
   }
 
-  /// Each window overlaps the one before it by a quarter of the width. Returns false once `share` of the limits is used.
-  bool sweep_lane(std::span<const OpId> lane, std::size_t from, std::size_t width, double share) {
-    while (from < lane.size()) {
-      const std::size_t begin = from - std::min(from, width / 4), end = std::min(from + width, lane.size());
+  /// Each window overlaps the one before it by half of the width.
+  void sweep_lane(std::span<const OpId> lane, std::size_t from, std::size_t width) {
+    while (from < lane.size() && checks_.used() < 1) {
+      const std::size_t begin = from - std::min(from, width / 2), end = std::min(from + width, lane.size());
       std::vector<OpId> part = part_of(lane.subspan(begin, end - begin));
       if (part.size() > kClosureMax * width && end < lane.size()) {  // otherwise the sweep would take quadratic time
         width *= 2;
         continue;
       }
       do {
-        if (checks_.used() >= share) return false;
         std::erase_if(part, [&](OpId op) { return !is_kept_[index(op)]; });
-      } while (blame_in(part));
+      } while (checks_.used() < 1 && blame_in(part));
       from = end;
     }
-    return true;
   }
 
   /// Returns false if nothing could be blamed.
@@ -268,6 +292,7 @@ class Search {
   Windows windows_;
   PartChecks checks_;
   Extent extent_ = Extent::exact;
+  std::size_t decided_ = 0;  // the reads that rank before it are decided
   std::vector<Sweep> sweeps_;
   std::vector<bool> is_kept_;                         // by operation
   std::map<std::size_t, AnomalousOperation> blamed_;  // by rank
