@@ -45,6 +45,7 @@ nav:
           - docs/library.md
           - docs/objects.md
           - docs/version-order.md
+          - docs/anomalies.md
           - docs/watch.md
           - docs/certificates.md
           - docs/lint.md

@@ -33,11 +33,12 @@ ROWS = [
     ("serializable transactions", "serializable"), ("serializable transactions", "snapshot-isolation"),
 ]
 # A shape and a format of ordinary_histories.py, its operations, and a command. With --timeout, the work does not depend on the machine's speed.
-EVERY_MODEL, LINEARIZABLE = "check --jobs 1 --timeout 600", "check --jobs 1 -m linearizable"
+EVERY_MODEL, LINEARIZABLE = "check --jobs 1 --timeout 600 --no-counts", "check --jobs 1 -m linearizable"
 ORDINARY = [
     ("timeouts-stale.jsonl", 40000, EVERY_MODEL), ("async-sessions.jsonl", 20000, EVERY_MODEL), ("append-snapshot.edn", 1000, EVERY_MODEL),
     ("rw-timeouts.edn", 40000, "elle-cli --model rw-register"), ("counter-timeouts.jsonl", 20000, LINEARIZABLE),
     ("timeouts.csv", 10000, LINEARIZABLE), ("timeouts.errors.log", 10000, LINEARIZABLE),
+    ("async-brief.jsonl", 20000, "check --jobs 1 --timeout 600 --anomalies /dev/null"), ("append-committed.edn", 1000, EVERY_MODEL),
 ]
 
 

@@ -437,6 +437,17 @@ class JudgingTest(ClioTest):
         self.assertEqual(self.answers(history, ["sequential"])[0][1], "satisfied")
         self.assertEqual(self.answers(history, ["sequential"], version_order=True)[0][1], "violated")
 
+    def test_anomalies_are_rows_with_the_same_columns(self):
+        steps = [("write", 1), ("write", 2), ("read", 1), ("read", 2), ("read", None)]
+        history = [{"process": i, "op": op, "key": "x", "value": value, "call": 10 * i, "return": 10 * i + 1} for i, (op, value) in enumerate(steps)]
+        rows = clio.anomalies(history, "linearizable")
+        self.assertEqual([(row["line"], row["value"], row["anomaly"], row["exact"]) for row in rows], [(3, 1, "stale-read", True), (5, None, "stale-read", True)])
+        self.assertEqual(rows[0].keys(), rows[1].keys())
+        self.assertEqual(clio.anomalies(history), rows)
+        self.assertEqual(clio.anomalies(history, "sequential"), [])
+        with self.assertRaisesRegex(clio.Error, "linearizable is unknown: the history has no times"):
+            clio.anomalies([{"process": 0, "op": "read", "key": "x", "value": None}], "linearizable")
+
     def test_an_answer_that_a_limit_left_unknown_has_advice(self):
         repeated = [{"process": i % 3, "op": "read" if i % 2 else "write", "key": "x", "value": 1} for i in range(600)]
         verdict = clio.check(repeated, "causal", timeout=1e-9)
