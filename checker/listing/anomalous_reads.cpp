@@ -85,6 +85,7 @@ class Search {
     Lanes lanes;
     std::size_t width;
     std::optional<std::size_t> done = std::nullopt;  // the rank up to which it has run; nullopt until it is activated
+    std::size_t covered = 0, found = 0;              // operations, and the reads among them that it has blamed
   };
 
   void add_sweeps(Lanes lanes) {
@@ -113,6 +114,15 @@ class Search {
     return checks_.whole(is_kept);
   }
 
+  /// Like check_whole(). A short prefix is first checked without the later updates, which costs much less.
+  Finding check_prefix(std::size_t end) {
+    if (kPrefixGrowth * end <= windows_.ranked().size() && windows_.closure() == Windows::Closure::sources) {
+      std::vector<std::vector<OpId>> cores = checks_.cores_in(part_of(windows_.ranked().first(end)), causal::Wanted::first);
+      if (!cores.empty()) return Finding::violated({}, std::move(cores.front()));
+    }
+    return check_whole(end);
+  }
+
   Answer answer_of_updates() { return updates_may_violate(relations_) ? check_whole(0).answer : Answer::satisfied; }
 
   /// Decides the reads that rank before `end`. Returns false if a check is undecided, if a limit is reached, or if the whole history has
@@ -120,7 +130,7 @@ class Search {
   bool settle(std::size_t end, std::size_t violations_max) {
     for (std::size_t violations = 0;; ++violations) {
       if (!run_sweeps(end)) return false;
-      Finding finding = check_whole(end);
+      Finding finding = check_prefix(end);
       if (finding.answer != Answer::violated) return finding.answer == Answer::satisfied;
       const KeyId key = history_.key(finding.core.front());
       const bool is_on_one_key = std::all_of(finding.core.begin(), finding.core.end(), [&](OpId op) { return history_.key(op) == key; });
@@ -151,6 +161,7 @@ class Search {
   /// The active sweeps advance together, the narrow ones first. A read that a wide window blames then releases few others.
   /// Returns false if a limit is reached.
   bool run_sweeps(std::size_t end) {
+    drop_useless_sweeps();
     std::size_t reached = end, step = end;
     for (const Sweep& sweep : sweeps_) {
       if (sweep.done) reached = std::min(reached, *sweep.done);
@@ -165,7 +176,19 @@ class Search {
     return checks_.used() < 1;
   }
 
+  /// A sweep is useless if it finds so little that the next wider one would find these reads at a lower cost.
+  void drop_useless_sweeps() {
+    constexpr std::size_t kWindowsOfSample = 8;
+    for (std::size_t i = sweeps_.size(); i-- > 1;) {
+      const Sweep &narrow = sweeps_[i - 1], &wide = sweeps_[i];
+      if (narrow.lanes != wide.lanes || !wide.done) continue;
+      if ((narrow.found + kWindowsOfSample) * wide.width < narrow.covered)
+        sweeps_.erase(sweeps_.begin() + static_cast<std::ptrdiff_t>(i - 1));
+    }
+  }
+
   void advance(Sweep& sweep, std::size_t end) {
+    const std::size_t blamed_before = blamed_.size();
     for (const std::span<const OpId> lane : windows_.lanes(sweep.lanes)) {
       const auto place_of = [&](std::size_t rank) {
         const auto found = std::partition_point(lane.begin(), lane.end(), [&](OpId op) { return windows_.rank(op) < rank; });
@@ -173,6 +196,8 @@ class Search {
       };
       sweep_lane(lane.first(place_of(end)), place_of(*sweep.done), sweep.width);
     }
+    sweep.covered += end - *sweep.done;
+    sweep.found += blamed_.size() - std::min(blamed_.size(), blamed_before);
     sweep.done = end;
   }
 
