@@ -296,7 +296,7 @@ class Gate {
     note_strength(made.which, run);
     known.latency.add(made.latency);
     if ((known.is().validates || !one.canary) && known.figures.size() < kRunFiguresMax)
-      known.figures.push_back({run.seed, run.operations, run.ok, run.messages, usual_percentiles(made.latency), run.stable});
+      known.figures.push_back({run.seed, run.operations, run.ok, run.messages, usual_percentiles(made.latency), run.stable, run.anomalous});
 
     const bool catches = one.canary && everything_caught(known);
     if (catches) caught_[made.which].store(true);

@@ -155,6 +155,8 @@ std::string decide_models(Run& run, const Case& one, const Config& config) {
     }
   }
   run.staleness = staleness_of_run(run, one, config);
+  const bool is_compared = !one.canary && !history.transactional() && run.seed < config.seeds.from + kRunFiguresMax;
+  if (is_compared) run.anomalous = count_anomalous_reads(history, verdicts, check_options(one, config, false));
   std::vector<Verdict> kept;
   for (const Verdict& verdict : verdicts) {
     if (contains(one.expect.keeps, verdict.model)) kept.push_back({.model = verdict.model, .answer = verdict.answer, .future_read = verdict.future_read});

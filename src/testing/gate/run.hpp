@@ -11,6 +11,7 @@
 #include "checker/check.hpp"
 #include "checker/history/history.hpp"
 #include "src/testing/gate/config/config.hpp"
+#include "src/testing/gate/results/anomalous_reads.hpp"
 #include "src/testing/gate/results/staleness.hpp"
 #include "src/testing/gate/known/symptom.hpp"
 #include "src/testing/search/shrink.hpp"
@@ -18,6 +19,9 @@
 namespace clio::gate {
 
 using run::Grade, run::grade_named, run::hash_of, run::StableLatencies;
+
+/// A result stores the measurements of this many runs of each case.
+inline constexpr std::size_t kRunFiguresMax = 1000;
 
 /// What one run came to. Histories and traces are dropped once they are judged, unless the run is kept.
 struct Run : run::Figures {
@@ -36,6 +40,7 @@ struct Run : run::Figures {
   std::vector<const Model*> judged;            ///< what was decided, strongest first
   bool strength_known = false;                 ///< no model before `strongest` is undecided
   std::optional<LeastBound> staleness;         ///< nothing where bounded-staleness does not apply
+  std::optional<AnomalousReads> anomalous;     ///< counted only in the first kRunFiguresMax runs, and neither for canaries nor for transactions
   std::uint64_t lost_writes = 0;               ///< acknowledged writes that lost against an older one; counted only where eventual is kept and holds
   bool lacks_final_reads = false;              ///< so that eventual does not apply
   bool broken = false;                         ///< an invariant or an assertion broke; of maelstrom: the run is invalid, and no node has crashed

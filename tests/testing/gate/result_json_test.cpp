@@ -34,6 +34,7 @@ GateResult full_result() {
   one.expect.breaks_invariant = true;
   one.broken = 3, one.first_broken = 8;
   one.undecided = {{"pram", 1}};
+  one.figures = {{.seed = 1, .anomalous = AnomalousReads{100, {{"linearizable", 3}}, {{"pram", 0}}}}};
   one.complaints = {"it fails"};
   one.failures[0].shrinking = "time was up";
   one.failures[0].output = "it said this\n";

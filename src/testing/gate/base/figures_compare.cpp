@@ -2,7 +2,7 @@
 // own faults. So a run is compared with the base's run of the same seed, and the mean of these differences must stand out from their
 // spread (a paired t-test with a fixed threshold).
 //
-// Tested by tests/testing/gate/compare_test.cpp and maelstrom_compare_test.cpp.
+// Tested by tests/testing/gate/compare_test.cpp, maelstrom_compare_test.cpp and anomalous_reads_test.cpp.
 #include "src/testing/gate/base/figures_compare.hpp"
 
 #include <algorithm>
@@ -17,6 +17,7 @@ namespace clio::gate {
 namespace {
 
 constexpr double kStandardErrors = 3;
+constexpr const char* kMayBeNoise = "; this may be random variation, so run more seeds to find out";
 // The margins of Maelstrom's nodes.
 constexpr double kRelativeMargin = 0.25, kLatencyMarginUs = 1000, kMessagesMargin = 0.1;
 // Only reads show when a value has spread, so stable latencies are coarse. Gossip that was 3% slower moved one by 26%.
@@ -106,7 +107,7 @@ void list_figure(const std::string& text, const PairedFigure& figure, double by,
   if (by <= margin)
     result.changes.push_back(text);
   else if (by <= kStandardErrors * figure.standard_error())
-    result.changes.push_back(text + "; this may be random variation, so run more seeds to find out");
+    result.changes.push_back(text + kMayBeNoise);
   else
     result.weakenings.push_back(text);
 }
@@ -124,10 +125,101 @@ std::string text_of_latency(double microseconds) { return duration_text(std::chr
 std::string text_of_stable_latency(double milliseconds) { return decimals(milliseconds, 0) + " ms"; }
 std::string text_of_messages(double count) { return decimals(count, 1); }
 
+/// The anomalous reads under one model, summed over runs.
+struct AnomalousShare {
+  /// Returns the share in this run.
+  double add(const AnomalousReads& run, const std::string& model) {
+    anomalous += run.under(model);
+    reads += run.reads;
+    is_exact = is_exact && !run.at_least.contains(model);
+    return static_cast<double>(run.under(model)) / static_cast<double>(run.reads);
+  }
+  [[nodiscard]] double share() const { return static_cast<double>(anomalous) / static_cast<double>(reads); }
+  [[nodiscard]] std::string text() const {
+    return (is_exact ? "" : "at least ") + std::to_string(anomalous) + " of " + std::to_string(reads) + " (" + percent(share()) + ")";
+  }
+
+  std::uint64_t anomalous = 0, reads = 0;
+  bool is_exact = true;
+};
+
+/// The anomalous reads under one model in pairs of runs. A pair is left out if nothing is known about one of its runs.
+struct PairedShares {
+  PairedShares(const FigureComparison& cases, const std::string& model) {
+    const auto has_reads = [](const RunFigures& run) { return run.anomalous && run.anomalous->reads > 0; };
+    const auto is_uncounted = [&](const RunFigures& run) {
+      return run.anomalous->at_least.contains(model) && run.anomalous->under(model) == 0;
+    };
+    for (const RunFigures& now : cases.now.figures) {
+      const auto before = std::ranges::lower_bound(cases.before.figures, now.seed, {}, &RunFigures::seed);
+      if (before == cases.before.figures.end() || before->seed != now.seed || !has_reads(*before) || !has_reads(now)) continue;
+      const std::uint64_t start = cases.now.start_of(now.seed);
+      uncounted.add(start, is_uncounted(*before) ? 1 : 0, is_uncounted(now) ? 1 : 0);
+      if (is_uncounted(*before) || is_uncounted(now)) {
+        ++left_out;
+      } else {
+        shares.add(start, was.add(*before->anomalous, model), is.add(*now.anomalous, model));
+      }
+    }
+  }
+
+  AnomalousShare was, is;
+  PairedFigure shares, uncounted;
+  std::uint64_t left_out = 0;
+};
+
+/// Describes the change of the share; empty if it is not notable. A share has certainly grown only if the earlier one is exact, and it has
+/// certainly shrunk only if the later one is exact.
+std::string change_of_share(const PairedShares& paired, double tolerance) {
+  const auto& [was, is, shares, uncounted, left_out] = paired;
+  if (was.anomalous + is.anomalous == 0) return {};
+  const double growth = is.share() - was.share();
+  const bool is_significant = std::copysign(1.0, growth) * (shares.now() - shares.before()) > kStandardErrors * shares.standard_error();
+  const bool is_notable = std::abs(growth) > (is_significant ? 0 : tolerance * was.share());
+  if (!is_notable && was.is_exact == is.is_exact) return {};
+  const bool has_grown = growth > 0 && was.is_exact, has_shrunk = growth < 0 && is.is_exact;
+  std::string text = "may have changed";
+  if (has_grown) text = "has grown";
+  if (has_shrunk) text = "has shrunk";
+  text += ": " + was.text() + " before, " + is.text() + " now";
+  if (left_out > 0) text += ", without " + counted(left_out, "seed") + " that could not be counted";
+  return (has_grown || has_shrunk) && !is_significant ? text + kMayBeNoise : text;
+}
+
+void compare_anomalous_share(const FigureComparison& cases, const std::string& model, double tolerance, GateResult& result) {
+  const PairedShares paired(cases, model);
+  if (const std::string change = change_of_share(paired, tolerance); !change.empty())
+    result.changes.push_back(cases.now.name + ": the share of anomalous reads under " + model + " " + change);
+  const PairedFigure& uncounted = paired.uncounted;
+  if (uncounted.empty() || std::abs(uncounted.now() - uncounted.before()) <= kStandardErrors * uncounted.standard_error()) return;
+  result.changes.push_back(cases.now.name + ": the anomalous reads under " + model + " could not be counted in " +
+                           percent(uncounted.before()) + " of the runs before, and in " + percent(uncounted.now()) + " now");
+}
+
+void compare_anomalous_reads(const FigureComparison& cases, double tolerance, GateResult& result) {
+  std::vector<std::string> models;  // that both gates have checked
+  std::uint64_t violations = 0;
+  for (const auto& [model, runs] : cases.now.violated) {
+    if (!cases.before.violated.contains(model)) continue;
+    models.push_back(model);
+    violations += runs + cases.before.violated.at(model);
+  }
+  const auto has_counts = [](const CaseResult& one) {
+    return std::ranges::any_of(one.figures, [](const RunFigures& run) { return run.anomalous.has_value(); });
+  };
+  if (violations > 0 && has_counts(cases.before) != has_counts(cases.now)) {
+    const std::string lacking = has_counts(cases.now) ? "the base" : "this result";
+    result.changes.push_back(cases.now.name + ": anomalous reads are not compared, because " + lacking + " has no counts");
+  }
+  std::ranges::stable_sort(models, {}, weakness);
+  for (const std::string& model : models) compare_anomalous_share(cases, model, tolerance, result);
+}
+
 }  // namespace
 
 void compare_figures(const FigureComparison& cases, const Tolerances& tolerances, GateResult& result) {
   const CaseResult& now = cases.now;
+  compare_anomalous_reads(cases, tolerances.anomalous_reads, result);
   const PairedFigures paired = paired_figures(cases);
   if (paired.messages.empty()) {
     if (!cases.has_same_seeds)

@@ -44,9 +44,9 @@ struct RunFigures {
   std::uint64_t seed = 0, operations = 0, answered = 0, messages = 0;
   std::array<std::uint64_t, 3> latency_us = {};  ///< usual_percentiles(); 0 if nothing was answered
   StableLatencies stable = {};
+  std::optional<AnomalousReads> anomalous = {};  ///< as in Run
   bool operator==(const RunFigures&) const = default;
 };
-inline constexpr std::size_t kRunFiguresMax = 1000;
 
 /// A run that failed and is kept, with everything that is known of it.
 struct Failure {
@@ -216,7 +216,7 @@ inline constexpr int kResultSchema = 1;
 [[nodiscard]] Result<GateResult, std::string> read_result(std::string_view json);
 
 struct Tolerances {
-  double latency = 0.10, availability = 0.01, messages = 0.05, staleness = 0.10;  ///< relative, but for availability
+  double latency = 0.10, availability = 0.01, messages = 0.05, staleness = 0.10, anomalous_reads = 0.10;  ///< relative, but for availability
 };
 /// Sets `result` against an earlier one over the same seeds: fills in weakenings and changes, which it empties first. Weakenings are: a seed whose
 /// run is less strong than before; a model violated that never was; an expectation no longer met or no longer asked; a figure

@@ -38,6 +38,12 @@ void fields(JsonFields& json, KnownFailure& entry) {
 
 namespace clio::gate {
 
+void fields(JsonFields& json, AnomalousReads& counts) {
+  json.required("reads", counts.reads);
+  json.optional("exact", counts.exact);
+  json.optional("at_least", counts.at_least);
+}
+
 void warning_fields(JsonFields& json, const std::string& singular, std::vector<Warning>& all) {
   std::vector<std::string> texts, codes;
   for (const Warning& one : all) {

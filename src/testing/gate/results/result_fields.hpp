@@ -15,6 +15,7 @@ void fields(JsonFields& json, KnownFailure& entry);
 
 namespace clio::gate {
 
+void fields(JsonFields& json, AnomalousReads& counts);
 /// Stores warnings as two parallel arrays, such as "warnings" and "warning_codes" for the word "warning".
 void warning_fields(JsonFields& json, const std::string& singular, std::vector<Warning>& all);
 void ending_field(JsonFields& json, std::optional<run::Ending>& ending);

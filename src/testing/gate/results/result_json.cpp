@@ -142,6 +142,7 @@ static void fields(JsonFields& json, RunFigures& run) {
   if (json.is_reading() && json.slot().in->contains("stable_median_ms")) run.stable.runs = 1;
   json.optional("stable_median_ms", run.stable.median_ms, run.stable.runs > 0);
   json.optional("stable_greatest_ms", run.stable.greatest_ms, run.stable.runs > 0);
+  json.optional("anomalous", run.anomalous);
 }
 
 static void fields(JsonFields& json, KnownRuns& seen) {

@@ -70,6 +70,7 @@ static void fields(JsonFields& json, Made& made) {
   json.required("messages", run.messages);
   json.required("bytes", run.bytes);
   json.optional("staleness", run.staleness);
+  json.optional("anomalous", run.anomalous);
   json.as_is("tested", run.coverage, run.coverage.runs > 0);
   json.optional("lost_writes", run.lost_writes);
   std::optional<std::pair<std::uint64_t, std::uint64_t>> stable;
