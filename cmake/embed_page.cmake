@@ -53,6 +53,7 @@ set(pieces 0)
 foreach(name IN LISTS names)
   file(READ "${ASSETS}/${name}" part_${pieces})
   string(REGEX REPLACE "\n +" "\n" part_${pieces} "${part_${pieces}}")  # indentation is a tenth of the page, and no string spans lines
+  string(REGEX REPLACE "\n//[^\n]*|\n/\\*\\*[^*]*(\\*[^/][^*]*)*\\*/" "" part_${pieces} "${part_${pieces}}")  # comments that begin a line
   string(LENGTH "${part_${pieces}}" length)
   if(length GREATER 65000)
     message(FATAL_ERROR "${name} is too long for one string literal")

@@ -4,7 +4,7 @@ set(clio_commit ${PROJECT_BINARY_DIR}/generated/src/analysis/report/commit.cpp)
 add_custom_target(clio_commit BYPRODUCTS ${clio_commit} COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D OUTPUT=${clio_commit} -P ${PROJECT_SOURCE_DIR}/cmake/commit.cmake VERBATIM)
 # The report's page: its assets become string literals, with the hashes that its security policy names. Later scripts use what earlier ones define.
 set(clio_page_assets ${CMAKE_CURRENT_SOURCE_DIR}/report/html/assets)
-set(clio_page_scripts dom.js history.js filter.js lattice.js layout.js space_time.js timeline.js cycle.js trace_view.js message_label.js message_diagram.js message_list.js outcome.js replay.js gestures.js minimap.js index.js panels.js picked_model.js page.js story_messages.js story_events.js story_rows.js story_strip.js story_top.js story_page.js app.js)
+set(clio_page_scripts dom.js history.js filter.js lattice.js layout.js space_time.js timeline.js cycle.js trace_view.js message_label.js message_diagram.js message_list.js outcome.js replay.js gestures.js minimap.js index.js panels.js picked_model.js anomalies.js page.js story_messages.js story_events.js story_rows.js story_strip.js story_top.js story_page.js app.js)
 set(clio_page ${PROJECT_BINARY_DIR}/generated/src/analysis/report/html/assets.cpp)
 list(JOIN clio_page_scripts "," scripts)
 list(TRANSFORM clio_page_scripts PREPEND ${clio_page_assets}/ OUTPUT_VARIABLE clio_page_files)

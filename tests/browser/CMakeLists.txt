@@ -1,10 +1,10 @@
-# What people do with a report and with the playground, in a headless Chromium: a test for each class of report_test.py, story_test.py, playground_test.py and store_test.py, skipped (and said to be) where there is no browser, or no playground.
+# What people do with a report and with the playground, in a headless Chromium: a test for each class of report_test.py, anomalies_test.py, story_test.py, playground_test.py and store_test.py, skipped (and said to be) where there is no browser, or no playground.
 find_package(Python3 COMPONENTS Interpreter)
 set(clio_python "${Python3_EXECUTABLE}")
 if(NOT clio_python)
   set(clio_python python3)
 endif()
-foreach(tests IN ITEMS report story playground store)
+foreach(tests IN ITEMS report anomalies story playground store)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${tests}_test.py)
   file(STRINGS ${tests}_test.py clio_browser_classes REGEX "^class [A-Za-z]+Test\\((Report|Playground|Store)Test\\)")
   foreach(line IN LISTS clio_browser_classes)

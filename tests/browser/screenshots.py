@@ -73,8 +73,10 @@ def reports(clio: str) -> None:
         for name, scenario in (("failover", "async_failover"), ("paxos", "paxos_back_off")):
             run = os.path.join(folder, name)
             subprocess.run([clio, "record", "--scenario", f"{LECTURE}/scenarios/{scenario}.json", "-o", run + ".jsonl", "--trace", run + "-trace.jsonl"], stdout=subprocess.DEVNULL, check=True)
+        subprocess.run([clio, "record", "--protocol", "async-primary-backup", "--faults", "crash,partition,loss=0.05", "--ops", "2000", "--seed", "3", "-o", f"{folder}/async.jsonl"], stdout=subprocess.DEVNULL, check=True)
         pictures = [("report_counterexample", False, page("causal", f"{LECTURE}/causal_positive_1.history") + "#/h/1/edge/1"), ("report_trace", True, page("trace", "failover.jsonl", folder) + "#/h/1/edge/2"),
-                    ("report_messages", False, page("messages", "paxos.jsonl", folder) + "#/h/1/message/6")]
+                    ("report_messages", False, page("messages", "paxos.jsonl", folder) + "#/h/1/message/6"),
+                    ("report_anomalies", False, page("anomalies", "async.jsonl", folder) + "#/h/1/model/linearizable/anomaly/2")]
         for name, dark, url in pictures:
             with Browser(1280, 800, dark) as browser:
                 browser.open(url)

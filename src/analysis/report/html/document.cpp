@@ -20,6 +20,7 @@
 #include "src/analysis/judgement/leniency.hpp"
 #include "src/analysis/judgement/violations.hpp"
 #include "src/analysis/report/asynchrony_report.hpp"
+#include "src/analysis/report/html/anomaly_plots.hpp"
 #include "src/analysis/report/html/columns.hpp"
 #include "src/analysis/report/html/shades.hpp"
 #include "src/analysis/report/html/story.hpp"
@@ -33,7 +34,6 @@ namespace {
 using OrderedJson = nlohmann::ordered_json;
 
 constexpr std::chrono::milliseconds kViewsTimeMax{100};  // for each model
-constexpr std::size_t kStaleReadsMax = 20'000;
 constexpr std::size_t kListedOnPageMax = 200;  // of a counterexample without a cycle
 constexpr std::size_t kShortHistoryMax = 200;  // operations; up to here, each model has an explanation of its own
 constexpr std::size_t kAnnotationsMax = 1000;     // of more, the timeline has only those near violations
@@ -93,6 +93,7 @@ class Page {
               {"lattice", lattice()},
               {"violations", violations()},
               {"pickedViolations", picked_violations()},
+              {"anomalies", anomaly_plots(judgement_, extras_, [this](const TellingViolation& violation) { return story(violation); })},
               {"annotations", annotations()},
               {"orders", orders()},
               {"views", views()},
@@ -303,10 +304,7 @@ class Page {
     const Staleness& measured = *judgement_.staleness;
     OrderedJson json{{"reads", measured.reads}, {"stale", measured.stale.size()}, {"versionsMax", measured.versions_max}, {"timeMax", measured.time_max}, {"versions", OrderedJson::array()}, {"of", OrderedJson::array()}};
     for (const auto& [versions, reads] : measured.versions) json["versions"].push_back({versions, reads});
-    for (std::size_t i = 0; i < std::min(measured.stale.size(), kStaleReadsMax); ++i) {
-      const StaleRead& read = measured.stale[i];
-      json["of"].push_back({index(read.read), read.versions, read.time});
-    }
+    for (const StaleRead& read : measured.stale) json["of"].push_back({index(read.read), read.versions, read.time});
     if (judgement_.atomicity.k != Atomicity::Bound::undecided) json["k"] = static_cast<int>(judgement_.atomicity.k);
     return json;
   }

@@ -19,7 +19,7 @@ namespace {
 
 /// Classifies the history. That leaves regular out, so a case that asks about it names all models.
 Judgement classified(std::string path, const History& history, const KeptRun& of) {
-  Question question{.options = options_to_explain(of), .measure_staleness = true};
+  Question question{.options = options_to_explain(of), .measure_staleness = true, .counting = Counting::all_briefly};
   if (of.one.expect.asks_about(&kRegular) && not_applicable(history, kRegular).empty()) {
     for (const std::span<const Model* const> table : {operation_models(), asynchronous_models()}) {
       for (const Model* model : table) {

@@ -14,6 +14,7 @@ const FIELDS = {
   is: (history, op, word) =>
     ({ o: "ok", n: "ok no", u: "unknown pending", f: "failed" })[history.outcome[op]].split(" ").some((one) => one.startsWith(word)) ||
     (word === "stale" && history.stale.has(op)) ||
+    (word === "anomalous" && history.anomalous.has(op)) ||
     (word === "final" && history.final.has(op)),
 };
 

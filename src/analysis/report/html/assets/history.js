@@ -57,6 +57,7 @@ class History {
     this.base = BigInt(columns.base || 0);
     if (this.timed) this.read(columns);
     else this.order();
+    this.anomalous = new Set(); // under the model that the page plots
     this.stale = new Map();
     if (document.staleness) for (const [op, versions, time] of document.staleness.of) this.stale.set(op, { versions, time });
   }

@@ -9,6 +9,7 @@
 //     #/h/2/history      nothing, if the run has a story (story_page.js)
 //     #/h/2/finding/1    the first finding of a test
 //     #/h/2/model/causal the answer for one model; the others may follow it, as in #/h/2/model/causal/edge/3
+//     #/h/2/model/causal/anomaly/5   the fifth anomalous read under that model; likewise
 
 const TABLE_ROWS = 60;
 const STORY_OPERATIONS_MAX = 50; // a trace of so few operations starts by order
@@ -36,6 +37,7 @@ const HELP = [
 class HistoryPage {
   constructor(number, document, several, model = null) {
     this.model = model; // the id of the picked one
+    this.anomaly = null; // the index of the picked one, in the list of that model
     this.number = number;
     this.several = several;
     this.lanes = "process";
@@ -88,7 +90,10 @@ class HistoryPage {
   answer() {
     const { document } = this;
     this.picked = document.models.find(({ id }) => id === this.model) ?? this.defaultModel();
-    this.violations = storiesOf(document, this.picked);
+    this.anomalies = plottedAnomalies(document, this.picked);
+    if (!(this.anomaly in (this.anomalies?.ops ?? []))) this.anomaly = null;
+    this.history.anomalous = new Set(this.anomalies?.ops);
+    this.violations = this.anomaly === null ? storiesOf(document, this.picked) : [anomalyStory(document, this.anomalies, this.anomaly)];
     this.proof = proofOf(document, this.picked);
     this.which = 0; // of the violations
     this.edge = undefined;
@@ -119,6 +124,7 @@ class HistoryPage {
     this.reasons = h("div", { class: "reasons" });
     this.verdict = h("section", { "aria-label": "Verdict" });
     this.measures = h("div", { class: "measures" });
+    this.plot = h("section", { class: "anomalies", "aria-label": "Anomalies" });
     this.canvas = h("canvas", {
       class: "timeline",
       tabindex: 0,
@@ -212,6 +218,7 @@ class HistoryPage {
       h(
         "main",
         { class: "main" },
+        this.plot,
         this.toolbar,
         this.map,
         h("div", { class: "stage" }, this.canvas, this.tip, this.spoken),
@@ -288,10 +295,12 @@ class HistoryPage {
       commandsOf(data),
     );
     replace(this.measures, measuresOf(history));
+    replace(this.plot, this.anomalies && anomalyPanel(this));
 
     replace(
       this.suggestions,
       ["is:unknown", "is:failed", "is:stale", ...(history.final.size ? ["is:final"] : [])].map((value) => h("option", { value })),
+      this.anomalies && h("option", { value: "is:anomalous" }),
       history.names.keys.slice(0, 100).map((key) => h("option", { value: `key:${key}` })),
       history.names.processes
         .slice(0, 100)
@@ -399,7 +408,7 @@ class HistoryPage {
           "›",
         ),
       ),
-      this.violations.length
+      this.violations.length && this.anomaly === null
         ? h(
             "button",
             { type: "button", title: "Go to the first violation (f)", "data-first": true, onclick: () => this.firstViolation() },
@@ -497,7 +506,7 @@ class HistoryPage {
     this.minimap.show();
     this.fillTable();
     const kept = keep ? keep.reduce((sum, one) => sum + one, 0) : history.size;
-    this.counted.textContent = found ? `${grouped(kept)} found` : "";
+    this.counted.textContent = found ? this.foundText(kept) : "";
     this.choices.scope?.(this.scope);
     this.choices.lanes?.(this.lanes);
     this.choices.axis?.(axis);
@@ -509,6 +518,12 @@ class HistoryPage {
         ? !this.violation?.cycle.length && this.violations.length < 2
         : this.document.outcome && !this.violation && !this.replay;
     this.stepper.hidden = Boolean(nothingToStep);
+  }
+  /** Counts the matches in the whole history, of which the timeline shows `kept`. */
+  foundText(kept) {
+    const total = this.found.reduce((sum, one) => sum + one, 0),
+      isIncomplete = /\bis:anomalous\b/i.test(this.query) && !this.anomalies?.exact;
+    return `${isIncomplete ? "≥ " : ""}${grouped(total)} found${kept < total ? `, ${grouped(kept)} shown` : ""}`;
   }
   /** Moves the diagram to a time. Without one it goes to the subject of a Maelstrom run, to what is chosen, or to the first operation. */
   showMoment(around) {
@@ -623,7 +638,8 @@ class HistoryPage {
   }
   filter(query) {
     this.query = query;
-    this.relayout();
+    if (query.trim() && this.scope === "core") this.setScope("whole");
+    else this.relayout();
   }
 
   // What is chosen
@@ -695,6 +711,12 @@ class HistoryPage {
     this.openDiagram();
     if (!quietly) this.address(`finding/${i + 1}`);
   }
+  goAnomaly(i) {
+    this.search.value = this.query = "";
+    this.showModel(this.anomalies.model, i);
+    this.address("");
+    this.reasons.firstChild.scrollIntoView({ block: "nearest" });
+  }
   goEdge(which, edge, quietly) {
     const violation = this.violations[which];
     if (!violation) return;
@@ -761,11 +783,12 @@ class HistoryPage {
     this.address("");
     this.reasons.firstChild?.scrollIntoView({ block: "nearest" });
   }
-  showModel(id) {
+  showModel(id, anomaly = null) {
     const { activeElement } = document,
-      within = [this.summary, this.verdict].find((part) => part.contains(activeElement));
+      within = [this.summary, this.verdict, this.plot].find((part) => part.contains(activeElement));
     this.stop();
     this.model = id;
+    this.anomaly = anomaly;
     this.answer();
     this.timeline.chosen = null;
     this.relayout();
@@ -983,14 +1006,17 @@ class HistoryPage {
   }
 
   address(rest) {
-    const chosen = `${this.model ? `/model/${this.model}` : ""}${rest ? "/" + rest : ""}`;
+    const anomaly = this.anomaly === null ? "" : `/anomaly/${this.anomaly + 1}`,
+      chosen = `${this.model ? `/model/${this.model}` : ""}${anomaly}${rest ? "/" + rest : ""}`;
     replaceAddress(`#/h/${this.number}${chosen || (this.document.latency ? "/history" : "")}`);
   }
   /** Goes where the address says. */
   follow(parts) {
     const model = parts[0] === "model" && !this.document.outcome ? parts[1] : null;
-    if (model !== this.model) this.showModel(model);
     if (model) parts = parts.slice(2);
+    const anomaly = model && parts[0] === "anomaly" ? Number(parts[1]) - 1 : null;
+    if (anomaly !== null) parts = parts.slice(2);
+    if (model !== this.model || anomaly !== this.anomaly) this.showModel(model, anomaly);
     let which = 0;
     if (parts[0] === "violation") {
       which = Number(parts[1]) - 1;

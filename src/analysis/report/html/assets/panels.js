@@ -134,6 +134,7 @@ function violationCard(page, violation, number) {
     others.length ? h("p", { class: "sub" }, `Also violated: ${listOfModels(document, others)}.`) : null,
     h("p", { class: "explanation" }, quoted(shown(violation.explanation))),
     violation.cause ? h("p", { class: "cause" }, h("strong", {}, "Cause: "), quoted(shown(violation.cause))) : null,
+    anomalyCount(document, violation),
     violation.meanwhile.length
       ? h(
           "p",
@@ -384,6 +385,10 @@ function operationDetails(page, op) {
     );
   const stale = history.stale.get(op);
   if (stale) row("staleness", `at least ${count(stale.versions, "version")}, ${history.duration(stale.time)}`);
+  if (history.anomalous.has(op)) {
+    const { model, ops } = page.anomalies;
+    row("anomalous", h("button", { type: "button", class: "link", onclick: () => page.goAnomaly(ops.indexOf(op)) }, `under ${model}`));
+  }
   const edges = [];
   page.violations.forEach((violation, v) =>
     violation.cycle.forEach((edge, e) => {

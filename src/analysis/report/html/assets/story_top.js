@@ -170,6 +170,11 @@ function unconfirmedUpdate(page) {
   );
 }
 
+function anomaliesLink({ document, number }) {
+  const list = plottedAnomalies(document, null);
+  return list && h("p", {}, h("a", { href: `#/h/${number}/history` }, `Anomalous under ${list.model}`), ": ", quoted(shown(list.text)));
+}
+
 function storyTop(page) {
   const { document: data, failures } = page,
     [first, ...others] = failures,
@@ -199,6 +204,7 @@ function storyTop(page) {
         { class: "story-links" },
         toldApart(links.map((event) => page.story.textOf(event))).map((text, i) => eventLink(page, links[i], text)),
       ),
+    anomaliesLink(page),
     unconfirmedUpdate(page),
     struckMessages(page),
     causeLinks(page),
