@@ -1,11 +1,12 @@
 // Lines of a recording, paired by their ids. Only the id is looked at here; what else is right or wrong of a line is the reader's business.
-// Cost: O(bytes) for everything but make_unknown(), which moves what stands behind the line.
+// Cost: O(bytes).
 
 #include "src/analysis/watch/recorded_text.hpp"
 
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <map>
 
 #include "adapters/formats/recording/recording.hpp"
 #include "base/json/strict_json.hpp"
@@ -104,19 +105,28 @@ std::size_t RecordedText::bytes_of(std::size_t operation) const {
   return line(invocations_[operation]).size() + 1 + (completed ? line(*completed).size() + 1 : 0);
 }
 
+std::string RecordedText::unknown_completion(std::size_t operation, Time time) const {
+  const std::string id = event_of(line(invocations_[operation])).id.to_json();
+  return "{\"complete\":" + id + ",\"status\":\"unknown\",\"time\":" + std::to_string(time) + "}";
+}
+
 void RecordedText::make_unknown(std::size_t operation, Time time) {
-  const std::size_t invoked = invocations_[operation];
-  const std::string id = event_of(line(invoked)).id.to_json();
-  const std::string unknown = "{\"complete\":" + id + ",\"status\":\"unknown\",\"time\":" + std::to_string(time) + "}";
-  const std::optional<std::size_t> completed = completion(operation);
-  if (!completed) {
-    add(unknown, numbers_[invoked], kNone);
-    return;
+  add(unknown_completion(operation, time), numbers_[invocations_[operation]], kNone);
+}
+
+void RecordedText::forget_results(const History& history, std::span<const OpId> operations) {
+  std::map<std::size_t, std::string> replacements;  // by line
+  for (const OpId op : operations) replacements[lines_[invocations_[index(op)]].other] = unknown_completion(index(op), history.call(op));
+  std::string text;
+  text.reserve(text_.capacity());
+  auto next = replacements.begin();
+  for (std::size_t i = 0; i < lines_.size(); ++i) {
+    const bool is_replaced = next != replacements.end() && next->first == i;
+    const std::string_view content = is_replaced ? std::string_view((next++)->second) : line(i);
+    lines_[i].begin = text.size();
+    text.append(content).push_back('\n');
   }
-  const std::string_view replaced = line(*completed);
-  const std::size_t before = replaced.size();
-  text_.replace(lines_[*completed].begin, before, unknown);
-  for (std::size_t i = *completed + 1; i < lines_.size(); ++i) lines_[i].begin = lines_[i].begin + unknown.size() - before;
+  text_ = std::move(text.append(kPaddingBytes, '\0'));
 }
 
 RecordedText RecordedText::part(const std::vector<bool>& operations) const {

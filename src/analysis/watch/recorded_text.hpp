@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <limits>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,8 +51,10 @@ class RecordedText {
   [[nodiscard]] std::uint32_t id_in_recording(std::size_t operation) const { return lines_[invocations_[operation]].operation; }
 
   [[nodiscard]] std::size_t bytes_of(std::size_t operation) const;
-  /// Completes an operation at `time` with an unknown outcome. This replaces its completion if it already has one.
+  /// Completes a running operation at `time` with an unknown outcome.
   void make_unknown(std::size_t operation, Time time);
+  /// Replaces the outcomes of completed operations with `unknown`. `history` is a result of read().
+  void forget_results(const History& history, std::span<const OpId> operations);
 
   /// Returns a copy with only the marked operations, plus the lines that belong to no operation, such as the header. The copy reserves
   /// enough capacity to grow back to the size of the original.
@@ -69,6 +72,7 @@ class RecordedText {
   struct Event;
   [[nodiscard]] static Event event_of(std::string_view line);
   std::uint32_t append(std::string_view line, std::uint32_t number);  ///< returns the line's position
+  [[nodiscard]] std::string unknown_completion(std::size_t operation, Time time) const;
   void pair(std::uint32_t invocation, std::uint32_t completion);
 
   std::string text_ = std::string(kPaddingBytes, '\0');  ///< the parser needs the padding after the last line

@@ -9,8 +9,7 @@
 //   wrote is a violation at the end.
 // What is left out of a history for this or another reason takes along what it may explain (close()).
 //
-// Violations are rare: that there is one is seen for many lines at a time, and then the line is searched by halving. Under real
-// time a later line may explain an earlier one, so the search hides the outcomes in later lines, but not their invocations.
+// Many lines are checked at a time. If they violate a model, reporting.cpp finds the operations to blame.
 //
 // Tested by tests/analysis/watch/.
 
@@ -21,6 +20,7 @@
 #include <chrono>
 #include <utility>
 
+#include "checker/history/parts.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/platform/platform.hpp"
@@ -30,7 +30,8 @@
 namespace clio::watch {
 namespace {
 
-constexpr std::size_t kWorthJudging = std::size_t{8} << 20;  // bytes of new lines
+// Bytes of new lines. The cost of a bisection grows with the batch, so with keep_going a batch starts small after each one, and doubles.
+constexpr std::size_t kSmallestBatch = std::size_t{64} << 10, kLargestBatch = std::size_t{8} << 20;
 constexpr std::uint64_t kBetweenTidying = std::uint64_t{1} << 30;
 constexpr std::uint32_t kNumberMax = RecordedText::kNone - 1;  // lines and operations beyond all have this number
 
@@ -44,7 +45,10 @@ bool can_watch(const Model& model) {
   return std::any_of(kWatched.begin(), kWatched.end(), [&](const Model* watched) { return *watched == model; });
 }
 
-Watch::Watch(Settings settings) : settings_(std::move(settings)), dropped_(settings_.text_max / 2) {
+Watch::Watch(Settings settings)
+    : settings_(std::move(settings)),
+      batch_bytes_(settings_.keep_going ? kSmallestBatch : kLargestBatch),
+      dropped_(settings_.text_max / 2) {
   for (const Model* model : settings_.models) standings_.push_back({.model = model});
 }
 
@@ -73,7 +77,7 @@ void Watch::add_line(std::string_view line) {
 
 bool Watch::due() const {
   const std::size_t added = text_.bytes() - judged_bytes_;
-  return added >= std::max(judged_bytes_, std::min(kWorthJudging, settings_.text_max / 8)) || text_.bytes() >= settings_.text_max;
+  return added >= std::max(judged_bytes_, std::min(batch_bytes_, settings_.text_max / 8)) || text_.bytes() >= settings_.text_max;
 }
 
 Result<std::vector<Violation>, InputError> Watch::judge(Backlog backlog) { return judge(false, backlog); }
@@ -104,6 +108,14 @@ void Watch::make_unknown(Standing& standing, std::uint64_t line, std::string why
   if (standing.unknown_from != 0) return;
   standing.unknown_from = line;
   standing.why = std::move(why);
+}
+
+void Watch::give_up_if_interrupted() {
+  if (!is_interrupted()) return;
+  for (Standing& standing : standings_) {
+    make_unknown(standing, text_.number(std::min(judged_lines_, text_.lines() - 1)), "interrupted before all violations were reported");
+    standing.judged = false;
+  }
 }
 
 std::optional<InputError> Watch::refusal(const History& history) const {
@@ -232,6 +244,17 @@ SubHistory Watch::first_lines(const RecordedText& text, const History& history, 
   return earlier_view(history, shown);
 }
 
+/// The operations of first_lines() that the model can judge already.
+SubHistory Watch::judged_part(const RecordedText& text, const History& history, std::size_t lines, const Model& model,
+                              const Moment& moment) const {
+  SubHistory view = first_lines(text, history, lines, model, moment);
+  std::optional<SubHistory> part = without(view.history, left_out(BaseRelations(view.history), moment, model));
+  if (!part) return view;
+  part->origin = in_whole(view, std::move(part->origin));
+  return *std::move(part);
+}
+
+/// Bisects. Under real time a later line may explain an earlier one, so it hides the outcomes in later lines, but not their invocations.
 std::size_t Watch::first_violated_line(const History& history, const Model& model, const Moment& moment) const {
   std::size_t holds = 1, fails = moment.lines;  // so many lines
   while (holds + 1 < fails) {
@@ -270,8 +293,7 @@ Time Watch::next_call(const History& history, Backlog backlog) const {
 }
 
 Result<std::vector<Violation>, InputError> Watch::judge(bool ended, Backlog backlog) {
-  std::vector<Violation> found;
-  if (text_.lines() == 0) return found;
+  if (text_.lines() == 0) return std::vector<Violation>();
   while (true) {
     const std::size_t judged = lines_to_judge(ended);
     const HistoryOrErrors history = text_.read(judged, {.object = settings_.object});
@@ -286,27 +308,20 @@ Result<std::vector<Violation>, InputError> Watch::judge(bool ended, Backlog back
       if (!ended) drop(*history, moment);
       judged_lines_ = text_.lines();
       judged_bytes_ = text_.bytes();
+      batch_bytes_ = std::min(2 * batch_bytes_, kLargestBatch);
       if (position_ - tidied_at_ >= kBetweenTidying) {  // else the heap grows by what lies between its holes
         platform::give_back_memory();
         tidied_at_ = position_;
       }
-      return found;
+      return std::exchange(found_, {});
     }
     if (ended) moment.written = written_values(*history);
-    std::vector<std::size_t> lines;
-    for (const Standing* standing : broken) lines.push_back(first_violated_line(*history, *standing->model, moment));
-    const std::size_t first = *std::min_element(lines.begin(), lines.end());
-    const std::optional<std::size_t> completed = text_.completed_by(first);
-    for (std::size_t i = 0; i < broken.size(); ++i) {
-      if (lines[i] != first) continue;
-      found.push_back(explained(*history, *broken[i]->model, first, moment));
-      ++broken[i]->violations;
-      if (completed) continue;  // else a write has given a read from before it a source, and no answer can be taken back
-      make_unknown(*broken[i], text_.number(first), "a value was read before it was written");
-      broken[i]->judged = false;
+    if (!settings_.keep_going || !report_reads(*history, broken, moment)) {
+      report_first(*history, broken, moment);
+      batch_bytes_ = kSmallestBatch;
     }
-    if (!settings_.keep_going) return found;
-    if (completed) text_.make_unknown(*completed, history->call(id_at<OpId>(*completed)));
+    if (!settings_.keep_going) return std::exchange(found_, {});
+    give_up_if_interrupted();
   }
 }
 

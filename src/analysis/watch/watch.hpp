@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <iosfwd>
 #include <limits>
 #include <memory>
@@ -15,12 +16,21 @@
 
 #include "adapters/lint/gaps.hpp"
 #include "checker/check.hpp"
+#include "checker/listing/anomalous_reads.hpp"
 #include "checker/relations/base_relations.hpp"
 #include "src/analysis/judgement/judgement.hpp"
 #include "src/analysis/watch/dropped_values.hpp"
 #include "src/analysis/watch/recorded_text.hpp"
 
 namespace clio::watch {
+
+/// A violation. `line` is the line that made it certain, or with Settings::keep_going the response of the anomalous read. `judgement` has
+/// one verdict. If the violation is explained, it covers the few operations that prove it, with their ids and lines from the recording.
+struct Violation {
+  std::uint64_t line = 0;
+  Judgement judgement;
+  std::string operation;  ///< instead of an explanation: "process 1 read 34 from k2"
+};
 
 struct Settings {
   std::vector<const Model*> models;              ///< each must satisfy can_watch()
@@ -30,6 +40,8 @@ struct Settings {
   std::size_t late_operations = 1000;
   Limits limits;                             ///< the limits for each check
   std::shared_ptr<const UserObject> object;  ///< the object under test; if null, the recording's header determines it
+  std::uint64_t explained_max = std::numeric_limits<std::uint64_t>::max();  ///< violations of each model
+  std::function<void(Violation)> report;  ///< if set, receives each violation at once, and Watch::judge() returns none
 };
 
 /// True if a violation of the model can be certain before the recording ends.
@@ -47,13 +59,6 @@ struct Standing {
   }
 };
 
-/// A violation. `line` is the line that made it certain. `judgement` covers only the few operations that prove it, which keep their ids and
-/// line numbers from the recording.
-struct Violation {
-  std::uint64_t line = 0;
-  Judgement judgement;
-};
-
 /// Whether the recording has more data than was passed to feed().
 enum class Backlog : std::uint8_t { none, some };
 
@@ -67,7 +72,7 @@ enum class Backlog : std::uint8_t { none, some };
 /// check() on the whole recording, or unknown. Lines are dropped when no later operation can depend on them (see needed_later()).
 /// The memory limit may also force the class to drop lines that a model's verdict could depend on. That model can then no longer be
 /// reported as satisfied, but violations among the remaining lines are still certain (see close()).
-/// The operation at which a violation is reported does not depend on how the input was split into pieces.
+/// The operation at which the first violation is reported does not depend on how the input was split into pieces.
 class Watch {
  public:
   explicit Watch(Settings settings);
@@ -77,7 +82,7 @@ class Watch {
   [[nodiscard]] bool due() const;
   [[nodiscard]] bool anything_new() const { return text_.lines() > judged_lines_; }
 
-  /// Returns the violations that have become certain since the last call, in line order, or an error if the recording is invalid. Unless
+  /// Returns the violations that have become certain since the last call, or an error if the recording is invalid. Unless
   /// Settings::keep_going is set, checking stops at the first line with a violation. With Backlog::some, recent results are not checked
   /// yet, because an invocation that is still to be fed could explain them.
   [[nodiscard]] Result<std::vector<Violation>, InputError> judge(Backlog backlog = Backlog::none);
@@ -121,12 +126,20 @@ class Watch {
     std::unordered_set<std::uint64_t> written;
   };
 
+  /// Operations from the archive that have the values of some reads.
+  struct ArchivedSources {
+    RecordedText text;
+    bool are_all = true;  ///< false if other dropped updates may have written those values
+  };
+
   void add_line(std::string_view line);
   [[nodiscard]] Result<std::vector<Violation>, InputError> judge(bool ended, Backlog backlog);
   [[nodiscard]] Time next_call(const History& history, Backlog backlog) const;
   [[nodiscard]] std::size_t lines_to_judge(bool ended) const;
   [[nodiscard]] std::optional<InputError> refusal(const History& history) const;
   static void make_unknown(Standing& standing, std::uint64_t line, std::string why);
+  [[nodiscard]] bool is_interrupted() const { return settings_.limits.interrupted != nullptr && settings_.limits.interrupted->load(); }
+  void give_up_if_interrupted();
 
   // This group of functions selects the operations that can already be checked, and checks them.
   [[nodiscard]] static bool answer_open(const History& history, OpId op, const Moment& moment);
@@ -136,10 +149,24 @@ class Watch {
   [[nodiscard]] static SubHistory first_lines(const RecordedText& text, const History& history, std::size_t lines, const Model& model,
                                               const Moment& moment);
   [[nodiscard]] std::size_t first_violated_line(const History& history, const Model& model, const Moment& moment) const;
+  [[nodiscard]] SubHistory judged_part(const RecordedText& text, const History& history, std::size_t lines, const Model& model,
+                                       const Moment& moment) const;
+
+  // Reporting (reporting.cpp). `held` is the history of text_. The results of the reported operations become unknown in text_.
+  void report_first(const History& held, std::span<Standing* const> broken, const Moment& moment);
+  /// Returns false if no read is anomalous before the first violation by updates alone.
+  [[nodiscard]] bool report_reads(const History& held, std::span<Standing* const> broken, const Moment& moment);
+  [[nodiscard]] std::vector<OpId> report_reads_of(Standing& standing, const History& held, const Moment& moment);
+  [[nodiscard]] std::size_t lines_with_consistent_updates(const History& held, const Model& model, const Moment& moment) const;
+  void report(Standing& standing, std::size_t line, Violation violation);
 
   // Explaining (explained.cpp).
   [[nodiscard]] Violation explained(const History& held, const Model& model, std::size_t line, const Moment& moment) const;
-  [[nodiscard]] RecordedText archived_sources(const History& history, OpId reader) const;
+  /// `part` and `reads` are of text_, and the reads are those that will be explained.
+  [[nodiscard]] std::function<Violation(const AnomalousOperation&)> explainer(const SubHistory& part, const Model& model,
+                                                                              std::span<const AnomalousOperation> reads,
+                                                                              const Moment& moment) const;
+  [[nodiscard]] ArchivedSources archived_sources(const History& history, std::span<const OpId> readers) const;
 
   // Dropping (room.cpp).
   void drop(const History& history, const Moment& moment);
@@ -154,6 +181,8 @@ class Watch {
   std::string partial_;                              ///< an incomplete last line
   RecordedText text_;                                ///< the lines kept in memory
   std::size_t judged_lines_ = 0, judged_bytes_ = 0;  ///< the part of text_ that was checked
+  std::size_t batch_bytes_;                          ///< this much new text is worth a check
+  std::vector<Violation> found_;                     ///< for judge() to return
   std::uint64_t tidied_at_ = 0;                      ///< position_ when memory was last released
   std::uint64_t lines_ = 0, operations_ = 0, position_ = 0;
   Time horizon_ = std::numeric_limits<Time>::min();  ///< operations called before this time may have been dropped

@@ -58,6 +58,28 @@ TEST(WatchCommand, GoesOnFromItsCheckpoint) {
   EXPECT_EQ(watch({"--checkpoint", checkpoint, "-m", "cache", recording}).status, 2);
 }
 
+TEST(WatchCommand, ExplainsTenViolationsUnlessItPrintsJson) {
+  std::ostringstream text;
+  text << kBeginning << kStaleEnd;
+  for (int id = 2; id <= 12; ++id) {
+    text << R"({"invoke":)" << id << R"(,"process":1,"op":"read","key":"x","time":)" << 10 * id << "}\n";
+    text << R"({"complete":)" << id << R"(,"status":"ok","value":null,"time":)" << 10 * id + 1 << "}\n";
+  }
+  const test::TemporaryFolder folder;
+  const std::string recording = folder.write("run.rec", text.str());
+  const auto count = [](const std::string& whole, const std::string& part) {
+    std::size_t found = 0;
+    for (std::size_t at = whole.find(part); at != std::string::npos; at = whole.find(part, at + 1)) ++found;
+    return found;
+  };
+  const Said said = watch({"--keep-going", recording});
+  EXPECT_EQ(said.status, 1);
+  EXPECT_EQ(count(said.text, "is violated: stale read"), 10u) << said.text;
+  EXPECT_EQ(count(said.text, ": violates linearizable: process 1 found no value\n"), 2u) << said.text;
+  EXPECT_EQ(count(said.text, "violated, 12 times"), 1u) << said.text;
+  EXPECT_EQ(count(watch({"--keep-going", "--json", recording}).text, R"("anomaly":"stale-read")"), 12u);
+}
+
 TEST(WatchCommand, NeverReplacesAnythingButACheckpoint) {
   const test::TemporaryFolder folder;
   const std::string recording = folder.write("run.rec", kBeginning), notes = folder.write("notes", "mine");

@@ -5,13 +5,16 @@
 #include <gtest/gtest.h>
 
 #include <array>
+#include <atomic>
 #include <cstdlib>
 #include <map>
 #include <random>
+#include <set>
 #include <span>
 #include <sstream>
 
 #include "adapters/formats/recording/recording.hpp"
+#include "src/analysis/watch/earlier_view.hpp"
 #include "tests/adapters/native_text.hpp"
 
 namespace clio::watch {
@@ -307,6 +310,154 @@ TEST(Watch, GoesOnAfterAViolationAndTellsEachOnce) {
   EXPECT_GT(lines.size(), 3u);
   EXPECT_TRUE(std::is_sorted(lines.begin(), lines.end()) && std::adjacent_find(lines.begin(), lines.end()) == lines.end());
   EXPECT_EQ(watch.standings().front().violations, lines.size());
+}
+
+/// Returns all violations. It feeds pieces of random sizes, and sometimes resumes from a checkpoint.
+std::vector<Violation> keep_watching(const std::string& text, Settings settings, std::mt19937& dice) {
+  std::vector<Violation> all;
+  settings.keep_going = true;
+  settings.report = [&](Violation violation) { all.push_back(std::move(violation)); };
+  Watch watch(settings);
+  const std::size_t piece_max = dice() % 2 == 0 ? 400 : 8'000;
+  for (std::size_t at = 0; at < text.size();) {
+    const std::size_t size = std::min<std::size_t>(text.size() - at, dice() % piece_max);
+    watch.feed(std::string_view(text).substr(at, size));
+    at += size;
+    EXPECT_TRUE(watch.judge(dice() % 2 == 0 ? Backlog::none : Backlog::some).has_value());
+    if (dice() % 8 != 0) continue;
+    std::ostringstream checkpoint;
+    watch.save(checkpoint);
+    watch = Watch::resume(settings, checkpoint.str()).value();
+    at = watch.position();
+  }
+  EXPECT_TRUE(watch.finish().has_value());
+  EXPECT_EQ(watch.standings().front().violations, all.size());
+  return all;
+}
+
+/// The id of the operation that a line completes. random_recording() numbers the operations in the order of their invocations.
+OpId completed_in(const std::string& text, std::uint64_t line) {
+  return id_at<OpId>(std::stoul(text.substr(first_lines(text, line - 1).size() + std::string_view("{\"complete\":").size())));
+}
+
+void compare_with_list(const Sort& sort, std::span<const Model* const> models) {
+  std::size_t total = 0;
+  for (unsigned seed = 0; seed < scaled(40); ++seed) {
+    std::mt19937 dice(seed);
+    const std::string text = random_recording(sort, dice);
+    const History history = test::history_of(read_recording, text);
+    for (const Model* model : models) {
+      std::multiset<OpId> listed, reported;
+      const AnomalyList list = list_anomalies(BaseRelations(history), {.model = model, .answer = Answer::violated});
+      ASSERT_EQ(list.extent, AnomalyList::Extent::exact);
+      for (const AnomalousOperation& read : list.operations) listed.insert(read.op);
+      for (const Violation& violation : keep_watching(text, {.models = {model}, .late_operations = 0, .explained_max = 3}, dice)) {
+        reported.insert(completed_in(text, violation.line));
+        const std::optional<Counterexample>& why = violation.judgement.verdicts.front().counterexample;
+        ASSERT_EQ(why.has_value(), reported.size() <= 3) << model->id << ", seed " << seed;
+        ASSERT_EQ(why.has_value(), violation.operation.empty());
+        ASSERT_TRUE(!why || why->anomaly != Anomaly::thin_air_read) << "each value was written; seed " << seed;
+      }
+      ASSERT_EQ(reported, listed) << model->id << ", seed " << seed << '\n' << text;
+      total += listed.size();
+    }
+  }
+  EXPECT_GT(total, scaled(40));
+}
+
+TEST(WatchKeepGoing, ReportsTheListedReadsIfValuesAreDistinct) { compare_with_list({.operations = 120, .stale = 0.3}, kModels); }
+TEST(WatchKeepGoing, ReportsTheListedReadsOfOneBusyKey) {
+  compare_with_list({.processes = 8, .keys = 1, .operations = 200, .stale = 0.2, .ticks_max = 0}, kOnlyLinearizable);
+}
+TEST(WatchKeepGoing, ReportsTheListedReadsUnderRealTimeIfValuesRepeat) {
+  compare_with_list({.operations = 150, .values = 6, .stale = 0.3, .failed = 0}, kOnlyLinearizable);
+}
+
+/// The list may blame other reads here, because it also knows the later updates.
+TEST(WatchKeepGoing, ProvesEachViolationAndMissesNoneAmongCompareAndSets) {
+  for (unsigned seed = 0; seed < scaled(40); ++seed) {
+    std::mt19937 dice(seed);
+    const std::string text = random_recording({.operations = 100, .values = 6, .stale = 0.1, .cas = 0.2}, dice);
+    const History history = test::history_of(read_recording, text);
+    std::vector<Shown> shown(history.size(), Shown::as_recorded);
+    const Settings settings{.models = {&kLinearizable}, .late_operations = 0};
+    std::mt19937 same_dice = dice;
+    const std::vector<Violation> explained = keep_watching(text, settings, dice);
+    const std::vector<Violation> brief =
+        keep_watching(text, {.models = settings.models, .late_operations = 0, .explained_max = 0}, same_dice);
+    const auto same_line = [](const Violation& a, const Violation& b) { return a.line == b.line; };
+    ASSERT_TRUE(std::equal(explained.begin(), explained.end(), brief.begin(), brief.end(), same_line)) << "seed " << seed;
+    for (const Violation& violation : explained) {
+      shown[index(completed_in(text, violation.line))] = Shown::as_unknown;
+      ASSERT_EQ(check(history, kLinearizable).answer, Answer::violated) << "seed " << seed;
+      ASSERT_TRUE(violation.judgement.verdicts.front().counterexample.has_value()) << "seed " << seed;
+    }
+    ASSERT_EQ(check(earlier_view(history, shown).history, kLinearizable).answer, Answer::satisfied) << "seed " << seed;
+  }
+}
+
+std::string completed_write(int id, int value, const std::string& status, int time) {
+  return line_of("\"invoke\":" + std::to_string(id) + ",\"process\":0,\"op\":\"write\",\"value\":" + std::to_string(value) +
+                 ",\"time\":" + std::to_string(time)) +
+         line_of("\"complete\":" + std::to_string(id) + ",\"status\":\"" + status + "\",\"time\":" + std::to_string(time + 1));
+}
+std::string completed_read(int id, int value, int time) {
+  return line_of("\"invoke\":" + std::to_string(id) + ",\"process\":1,\"op\":\"read\",\"time\":" + std::to_string(time)) +
+         line_of("\"complete\":" + std::to_string(id) + ",\"status\":\"ok\",\"value\":" + std::to_string(value) +
+                 ",\"time\":" + std::to_string(time + 1));
+}
+
+TEST(WatchKeepGoing, AcceptsAReadOfARunningWriteUntilThatFails) {
+  Watch watch({.models = {&kLinearizable}, .keep_going = true, .late_operations = 0});
+  watch.feed(line_of("\"clio_recording\":1") + completed_write(0, 1, "ok", 1) +
+             line_of("\"invoke\":1,\"process\":2,\"op\":\"write\",\"value\":2,\"time\":3") + completed_read(2, 2, 4) +
+             completed_read(3, 1, 6) + completed_write(4, 3, "ok", 8));
+  const auto stale = watch.judge();
+  ASSERT_EQ(stale->size(), 1u);
+  EXPECT_EQ(stale->front().line, 8u);
+  watch.feed(line_of("\"complete\":1,\"status\":\"fail\",\"time\":10"));
+  const auto aborted = watch.finish();
+  ASSERT_EQ(aborted->size(), 1u);
+  EXPECT_EQ(aborted->front().line, 6u);
+  EXPECT_EQ(aborted->front().judgement.verdicts.front().counterexample->anomaly, Anomaly::aborted_read);
+}
+
+TEST(WatchKeepGoing, TellsDroppedWritesFromFailedAndMissingOnes) {
+  Watch watch({.models = {&kLinearizable}, .keep_going = true, .late_operations = 0});
+  watch.feed(line_of("\"clio_recording\":1"));
+  for (int i = 0; i < 50; ++i) watch.feed(completed_write(i, i, i == 5 ? "fail" : "ok", 2 * i));
+  ASSERT_TRUE(watch.judge()->empty());
+  ASSERT_LT(watch.operations_held(), 5u);
+  watch.feed(completed_read(50, 7, 200) + completed_read(51, 5, 202) + completed_read(52, 99, 204));
+  std::vector<Anomaly> names;
+  const auto found = watch.finish();
+  for (const Violation& violation : *found) names.push_back(violation.judgement.verdicts.front().counterexample->anomaly);
+  EXPECT_EQ(names, (std::vector{Anomaly::stale_read, Anomaly::aborted_read, Anomaly::thin_air_read}));
+}
+
+TEST(WatchKeepGoing, ReportsAWrongUpdateBetweenAnomalousReads) {
+  Watch watch({.models = {&kLinearizable}, .keep_going = true});
+  watch.feed(line_of("\"clio_recording\":1") + completed_write(0, 1, "ok", 1) + completed_write(1, 2, "ok", 3) + completed_read(2, 1, 5) +
+             line_of("\"invoke\":3,\"process\":0,\"op\":\"cas\",\"expected\":1,\"value\":3,\"time\":7") +
+             line_of("\"complete\":3,\"status\":\"ok\",\"success\":true,\"time\":8") + completed_read(4, 1, 9));
+  std::vector<std::uint64_t> lines;
+  const auto found = watch.finish();
+  for (const Violation& violation : *found) lines.push_back(violation.line);
+  EXPECT_EQ(lines, (std::vector<std::uint64_t>{7, 9, 11}));
+}
+
+TEST(WatchKeepGoing, StopsWhenItIsInterrupted) {
+  std::atomic<bool> interrupted{false};
+  Settings settings{.models = {&kLinearizable}, .keep_going = true, .report = [&](const Violation&) { interrupted = true; }};
+  settings.limits.interrupted = &interrupted;
+  Watch watch(settings);
+  std::mt19937 dice(7);
+  watch.feed(random_recording({.operations = 150, .stale = 0.3}, dice));
+  ASSERT_TRUE(watch.finish().has_value());
+  const Standing& standing = watch.standings().front();
+  EXPECT_EQ(standing.violations, 1u);
+  EXPECT_FALSE(standing.judged);
+  EXPECT_NE(standing.unknown_from, 0u);
 }
 
 TEST(Watch, RefusesWhatItCannotJudge) {

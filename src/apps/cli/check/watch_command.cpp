@@ -131,13 +131,16 @@ class WatchCommand final : public Command {
   static constexpr std::chrono::milliseconds kPatience{50};
   static constexpr std::chrono::seconds kBetweenCheckpoints{10};
   static constexpr double kStatusSeconds = 0.5;
-  static constexpr int kPiecesAfterSignal = 16;    ///< read to catch up; with a longer backlog the answer is unknown
-  static constexpr std::size_t kMemoryOfText = 6;  ///< bytes in use at most for one of the text that is held
+  static constexpr std::uint64_t kExplainedMax = 10;  ///< violations of each model; the others get one line each
+  static constexpr int kPiecesAfterSignal = 16;       ///< read to catch up; with a longer backlog the answer is unknown
+  static constexpr std::size_t kMemoryOfText = 6;     ///< bytes in use at most for one of the text that is held
 
-  [[nodiscard]] watch::Settings settings() const {
+  [[nodiscard]] watch::Settings settings(Console& console) const {
     watch::Settings settings;
     settings.models = models_.empty() ? std::vector<const Model*>{&kLinearizable} : models_named(models_);
     settings.keep_going = keep_going_;
+    if (!json_) settings.explained_max = kExplainedMax;
+    if (keep_going_) settings.report = [this, &console](watch::Violation violation) { print(std::move(violation), console); };
     if (!object_.empty()) {
       Result<std::shared_ptr<const UserObject>, InputError> object = object_at(object_);
       if (!object) throw UsageError("--object: " + object.error().message);
@@ -158,19 +161,19 @@ class WatchCommand final : public Command {
 
   /// From the beginning, or from the checkpoint if there is one.
   [[nodiscard]] watch::Watch begun(Console& console) const {
-    if (checkpoint_.empty()) return watch::Watch(settings());
+    if (checkpoint_.empty()) return watch::Watch(settings(console));
     if (checkpoint_ == "-") throw UsageError("--checkpoint needs the name of a file");
     Outputs(console, {path_}).open({"--checkpoint", checkpoint_});  // whether it can be written, and is not the recording
     std::ifstream file(checkpoint_, std::ios::binary);
     const std::string saved{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-    if (saved.empty()) return watch::Watch(settings());
-    watch::Watch resumed = usable(watch::Watch::resume(settings(), saved), checkpoint_ + ": ");
+    if (saved.empty()) return watch::Watch(settings(console));
+    watch::Watch resumed = usable(watch::Watch::resume(settings(console), saved), checkpoint_ + ": ");
     if (!resumed.saved_digest().empty()) return resumed;
     if (resumed.position() > 0) {
       console.err << printable(checkpoint_) << ": this checkpoint is from an older Clio and does not say which recording it belongs to, so "
                   << printable(path_) << " is checked from its first line\n";
     }
-    return watch::Watch(settings());
+    return watch::Watch(settings(console));
   }
 
   void save(const watch::Watch& watch, const watch::GrowingFile& recording, Console& console) {
@@ -248,24 +251,30 @@ class WatchCommand final : public Command {
       console.err << error_text(path_, found.error()) << '\n';
       return ExitStatus::unusable;
     }
-    for (watch::Violation& violation : *found) {
-      violation.judgement.path = path_;
-      if (json_) {
-        nlohmann::ordered_json event{{"event", "violation"}, {"line", violation.line}};
-        event.update(nlohmann::ordered_json::parse(judgement_json(violation.judgement)));
-        console.out << json_line(event) << '\n';
-      } else {
-        const Verdict& verdict = violation.judgement.verdicts.front();
-        console.out << error_text(path_, {.line = violation.line, .message = "violates " + std::string(verdict.model->id)}) << '\n';
-        if (verdict.counterexample) {
-          console.out << violation_text(violation.judgement.history(), *verdict.model, {}, *verdict.counterexample, text_);
-        }
-        console.out << '\n';
+    for (watch::Violation& violation : *found) print(std::move(violation), console);
+    tell_unknown(watch, console);
+    if (found->empty()) return std::nullopt;
+    return ExitStatus::violated;
+  }
+
+  void print(watch::Violation violation, Console& console) const {
+    clear_status(console);
+    violation.judgement.path = path_;
+    const Verdict& verdict = violation.judgement.verdicts.front();
+    const std::string message = "violates " + std::string(verdict.model->id);
+    if (!violation.operation.empty()) {
+      console.out << error_text(path_, {.line = violation.line, .message = message + ": " + printable(violation.operation)});
+    } else if (json_) {
+      nlohmann::ordered_json event{{"event", "violation"}, {"line", violation.line}};
+      event.update(nlohmann::ordered_json::parse(judgement_json(violation.judgement)));
+      console.out << json_line(event);
+    } else {
+      console.out << error_text(path_, {.line = violation.line, .message = message}) << '\n';
+      if (verdict.counterexample) {
+        console.out << violation_text(violation.judgement.history(), *verdict.model, {}, *verdict.counterexample, text_);
       }
     }
-    tell_unknown(watch, console);
-    if (found->empty() || keep_going_) return std::nullopt;
-    return ExitStatus::violated;
+    console.out << '\n' << std::flush;
   }
 
   void tell_unknown(const watch::Watch& watch, Console& console) {
