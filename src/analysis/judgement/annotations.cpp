@@ -210,7 +210,10 @@ class NearbySearch {
   [[nodiscard]] std::string when(const Annotation& annotation) const {
     const OpId op = *std::min_element(operations_.begin(), operations_.end(),
                                       [&](OpId a, OpId b) { return distance(annotation, a) < distance(annotation, b); });
-    if (distance(annotation, op) == 0) return "during " + named(op);
+    if (distance(annotation, op) == 0) {
+      if (annotation.begin >= history_.call(op)) return "during " + named(op);
+      return "ongoing since " + gap_text(history_, annotation.begin, history_.call(op)) + "before " + named(op);
+    }
     const bool lasts = annotation.end != kNever && annotation.end != annotation.begin;
     if (annotation.begin > end_of(op))
       return (lasts ? "began " : "") + gap_text(history_, end_of(op), annotation.begin) + "after " + named(op);

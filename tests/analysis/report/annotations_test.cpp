@@ -38,8 +38,10 @@ std::string meanwhile(const std::string& annotations) {
 
 TEST(NearbyAnnotations, SayWhenTheyWereInForce) {
   EXPECT_EQ(meanwhile(annotation_line("crash of n0", 1088)), "crash of n0, 12 ms before the read");
-  EXPECT_EQ(meanwhile(annotation_line("partition", 0, 5000)), "partition, during the read");
-  EXPECT_EQ(meanwhile(annotation_line("partition", 0, 1005)), "partition, during the write");
+  EXPECT_EQ(meanwhile(annotation_line("partition", 0, 5000)), "partition, ongoing since 1.1 s before the read");
+  EXPECT_EQ(meanwhile(annotation_line("crash of n0", 1011, 5000)), "crash of n0, ongoing since 89 ms before the read");
+  EXPECT_EQ(meanwhile(annotation_line("crash of n0", 1105, 5000)), "crash of n0, during the read");
+  EXPECT_EQ(meanwhile(annotation_line("partition", 0, 1005)), "partition, ongoing since 1 s before the write");
   EXPECT_EQ(meanwhile(annotation_line("pause", 900, 980, "n1")), "pause at n1, ended 20 ms before the write");
   EXPECT_EQ(meanwhile(annotation_line("pause", 1013, 1020)), "pause, began 3 ms after the write");
 }
@@ -61,20 +63,21 @@ TEST(NearbyAnnotations, JoinAStepOfTheNemesisAndTheStepThatUndoesIt) {
                                      {"stop-node", "start-node"},
                                      {"bump-clock", "reset-clock"}}) {
     const std::string first = annotation_line(begins, 10, 20);
-    EXPECT_EQ(meanwhile(first + annotation_line(ends, 2000, 2010)), std::string(begins) + ", during the read");
+    EXPECT_EQ(meanwhile(first + annotation_line(ends, 2000, 2010)), std::string(begins) + ", ongoing since 1.1 s before the read");
     EXPECT_EQ(meanwhile(first + annotation_line(ends, 30, 40)), "") << begins;
     EXPECT_EQ(meanwhile(first), "") << "without its counterpart, " << begins << " keeps its own end";
   }
-  EXPECT_EQ(meanwhile(annotation_line("start", 10, 20) + annotation_line("stop", 2000, 2010)), "nemesis start, during the read");
+  EXPECT_EQ(meanwhile(annotation_line("start", 10, 20) + annotation_line("stop", 2000, 2010)),
+            "nemesis start, ongoing since 1.1 s before the read");
   EXPECT_EQ(meanwhile(annotation_line("pause", 10, 20, "n0") + annotation_line("pause", 10, 20, "n1") +
                       annotation_line("resume", 30, 40, "n0") + annotation_line("resume", 2000, 2010, "n1")),
-            "pause at n1, during the read");
+            "pause at n1, ongoing since 1.1 s before the read");
 }
 
 TEST(NearbyAnnotations, AreNotEndedByAStepAboutAnotherNode) {
   EXPECT_EQ(meanwhile(annotation_line("kill n1", 0) + annotation_line("kill n2", 10) + annotation_line("restart n1", 20) +
                       annotation_line("restart n2", 2000)),
-            "kill n2, during the read");
+            "kill n2, ongoing since 1.1 s before the read");
 }
 
 TEST(NearbyAnnotations, InPlainWordsKeepTheirOwnEnd) {
@@ -84,8 +87,8 @@ TEST(NearbyAnnotations, InPlainWordsKeepTheirOwnEnd) {
 
 TEST(NearbyAnnotations, CallJepsensStartTheNemesis) {
   EXPECT_EQ(meanwhile(annotation_line("start Cut off {:n1 #{:n2}}", 10, 20) + annotation_line("stop fully connected", 2000, 2010)),
-            "nemesis: Cut off {:n1 #{:n2}}, during the read");
-  EXPECT_EQ(meanwhile(annotation_line("start backup", 10, 2000)), "start backup, during the read");
+            "nemesis: Cut off {:n1 #{:n2}}, ongoing since 1.1 s before the read");
+  EXPECT_EQ(meanwhile(annotation_line("start backup", 10, 2000)), "start backup, ongoing since 1.1 s before the read");
 }
 
 TEST(NearbyAnnotations, AreShortAndPrintable) {
@@ -98,7 +101,7 @@ TEST(NearbyAnnotations, AreShortAndPrintable) {
   const std::string text = meanwhile(annotations);
   EXPECT_EQ(printable(text), text);
   EXPECT_LE(columns(text), 140u);
-  EXPECT_TRUE(text.ends_with("…, during the read")) << text;
+  EXPECT_TRUE(text.ends_with("…, ongoing since 1.1 s before the read")) << text;
 }
 
 TEST(NearbyAnnotations, AreFoundAmongAHundredThousand) {

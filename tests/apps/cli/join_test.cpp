@@ -60,7 +60,7 @@ TEST_F(JoinedLogs, KeepTheirAnnotations) {
 {"process":"ann","op":"write","key":"j","value":7,"call":35,"return":45})");
   const std::string bob = folder_.write("bob.jsonl", R"({"process":"bob","op":"read","key":"k","value":null,"call":30,"return":40})");
   EXPECT_EQ(join("linearizable", ann, bob), 1) << said_;
-  EXPECT_TRUE(said("crash of n0, during the ")) << said_;
+  EXPECT_TRUE(said("crash of n0, ongoing since before the read")) << said_;
 }
 
 TEST_F(JoinedLogs, AreRefusedIfTheyStateDifferentUnits) {
