@@ -29,6 +29,13 @@ std::string gap_between(const History& history, OpId earlier, OpId later) {
 
 }  // namespace
 
+bool is_on_one_line(const History& history) {
+  if (history.empty() || history.header().typed.as != Typed::As::nothing) return false;
+  const OpId first = id_at<OpId>(0), last = id_at<OpId>(history.size() - 1);
+  const bool together = history.transaction(first) == history.transaction(last) || are_of_one_scan(history, first, last);
+  return history.line(first) != 0 && history.line(first) == history.line(last) && !together;
+}
+
 std::string gap_text(const History& history, Time begin, Time end) {
   const std::optional<int> exponent = history.header().time_unit.exponent;
   return exponent && history.header().order_for_times.empty() ? rounded_duration(begin, end, *exponent) + " " : "";
@@ -53,6 +60,8 @@ std::string Words::version(OpId op) const {
 }
 
 std::string Words::line(OpId op) const {
+  // A single process's operations read as a sequence, as in lecture notation.
+  if (history_->process_count() > 1 && is_on_one_line(*history_)) return " (" + number(op) + ")";
   return history_->line(op) == 0 || crowded_lines_ ? "" : " (line " + std::to_string(history_->line(op)) + ")";
 }
 

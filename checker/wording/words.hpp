@@ -12,6 +12,9 @@ namespace clio {
 /// "1.7 ms ", the time from `begin` to a later `end`. Empty if the history's times have no known unit.
 [[nodiscard]] std::string gap_text(const History& history, Time begin, Time end);
 
+/// True if a program wrote several operations into a single line, as in a JSON array. They are then located by their numbers.
+[[nodiscard]] bool is_on_one_line(const History& history);
+
 /// How a counterexample's operations are spoken of. Keys are named only where there are several of them.
 class Words {
  public:
@@ -31,7 +34,7 @@ class Words {
   [[nodiscard]] std::string number(OpId op) const;
   /// "version 5". Empty unless the history declares the version order, and the operation has a version that counts.
   [[nodiscard]] std::string version(OpId op) const;
-  /// " (line 7)", or " (version 5, line 7)". Empty if the operation has no line, or if the file puts many operations on a line, as lecture notation does.
+  /// " (line 7)", " (version 5, line 7)", or " (op 5)" if is_on_one_line(). Empty if the operation has no line, or if the file puts many operations on a line, as lecture notation does.
   [[nodiscard]] std::string place(OpId op) const;
   /// The same without the version.
   [[nodiscard]] std::string line(OpId op) const;

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "checker/wording/describe.hpp"
+#include "checker/wording/words.hpp"
 #include "src/analysis/draw/sketch.hpp"
 #include "src/analysis/judgement/annotations.hpp"
 #include "src/analysis/judgement/asynchrony.hpp"
@@ -105,7 +106,7 @@ class ViolationBlock {
     return place.line == 0 ? path : path + ":" + std::to_string(place.line);
   }
 
-  /// "lines 37, 40, 42", "operations 3, 5" in a format without lines, or "a.csv:2, b.csv:7".
+  /// "lines 37, 40, 42", "operations 3, 5" if lines do not locate them, or "a.csv:2, b.csv:7".
   [[nodiscard]] std::string places(std::size_t width) const {
     std::vector<std::string> items;
     std::string noun;
@@ -128,7 +129,7 @@ class ViolationBlock {
         lines.insert(history_.line(op));
         ids.insert(index(history_.id_in_file(op)));
       }
-      const bool by_line = !lines.contains(0) && !form_.folder;
+      const bool by_line = !lines.contains(0) && !form_.folder && !is_on_one_line(history_);
       for (const std::size_t number : by_line ? lines : ids) items.push_back(std::to_string(number));
       if (blames)
         blamed = std::to_string(by_line ? history_.line(counterexample_.blamed) : index(history_.id_in_file(counterexample_.blamed)));

@@ -5,6 +5,8 @@
 
 #include <sstream>
 
+#include "adapters/format.hpp"
+#include "checker/check.hpp"
 #include "checker/history/parts.hpp"
 #include "src/support/text/words.hpp"
 #include "tests/support/histories.hpp"
@@ -33,6 +35,20 @@ std::string block_of(const History& history, const Counterexample& why, const Vi
 
 void expect_in_block(const std::string& block, const std::string& part) { EXPECT_NE(block.find(part), std::string::npos) << block; }
 void expect_not_in_block(const std::string& block, const std::string& part) { EXPECT_EQ(block.find(part), std::string::npos) << block; }
+
+TEST(ViolationText, LocatesOperationsByNumberInAFileOfOneLine) {
+  const auto block = [](const std::string& separator) {
+    const std::string text = R"([{"client":0,"op":"put","value":1,"start":0,"end":1},)" + separator +
+                             R"({"client":0,"op":"get","value":1,"start":2,"end":3},)" + separator +
+                             R"({"client":1,"op":"get","value":null,"start":4,"end":5}])";
+    const History history = load_bytes("history", text).value().history;
+    return block_of(history, *check(history, kLinearizable).counterexample);
+  };
+  expect_in_block(block(""), "found no value (op 2)");
+  expect_in_block(block(""), "operations 0, 2;");
+  expect_in_block(block("\n"), "found no value (line 3)");
+  expect_in_block(block("\n"), "lines 1, 3;");
+}
 
 TEST(ViolationText, TellsEachThingOnce) {
   const History history = test::history_of(kOverwrittenValueIsRead);
