@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checker/judged_as.hpp"
+#include "checker/objects/small.hpp"
 #include "checker/scans/read_of_scan.hpp"
 
 namespace clio {
@@ -22,6 +23,7 @@ class Namer {
       : case_(at), model_(at.core().model()), it_(contradiction), cycle_(contradiction.cycle) {
     // Of either way, the one in which something was missed.
     if (!has(cycle_, Relation::anti_dependency) && has(it_.other, Relation::anti_dependency)) cycle_ = it_.other;
+    if (overwrites_unseen(it_.other)) cycle_ = it_.other;  // the first cycle only rules out the other order of the two writes
     std::copy_if(cycle_.begin(), cycle_.end(), std::back_inserter(derived_),
                  [&](std::size_t i) { return is(i, Relation::anti_dependency) || link(i).why == Why::overtaken; });
     if (!case_.core().over_transactions()) return;
@@ -116,6 +118,16 @@ class Namer {
     const Link& missed = link(derived_.front());
     const std::size_t other = cycle_[0] == derived_.front() ? cycle_[1] : cycle_[0];
     return (is(other, Relation::anti_dependency) || is(other, Relation::write_order)) && case_.write(missed.from, missed.place).has_value();
+  }
+
+  /// A transaction read a register, missed another transaction's write of it, and overwrote that write. False if the transaction had ended
+  /// before that write began.
+  [[nodiscard]] bool overwrites_unseen(const Trail& cycle) const {
+    const History& history = case_.core().history();
+    if (!history.transactional() || history.object() != Object::register_ || cycle.size() != 2 || !has(cycle, Relation::write_order)) return false;
+    const Link& missed = link(is(cycle[0], Relation::anti_dependency) ? cycle[0] : cycle[1]);
+    if (missed.relation != Relation::anti_dependency || !case_.write(missed.from, missed.place)) return false;
+    return !history.timed() || !in_real_time_order(history, missed.op_from, missed.op_to);
   }
 
   /// One reading missed a newer write. The way from that write to the reading says how it could have known; the way from its source to the

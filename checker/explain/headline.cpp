@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/diagnose/anomaly.hpp"
 #include "checker/explain/story.hpp"
 #include "checker/history/grouped.hpp"
 #include "checker/objects/small.hpp"
@@ -178,6 +179,7 @@ class HeadlineWriter {
     if (misses.empty()) return by_facts(cycle) ? nothing_missed(cycle) : answers_that_clash();
     if (!std::all_of(misses.begin(), misses.end(), [&](const MissedWrite& miss) { return visible(miss); })) return answers_that_clash();
     if (misses.size() == 1) return one_missed(misses.front());
+    if (std::optional<Headline> lost = lost_blind_write(misses)) return *lost;
     const std::optional<std::string> known_shape = misses.size() == 2 ? two_missed(cycle, misses.front(), misses.back()) : std::nullopt;
     return known_shape ? about_misses(*known_shape, misses) : several_missed(misses);
   }
@@ -374,6 +376,22 @@ class HeadlineWriter {
     return both + " both read " + key + " as " + (value == kNull ? "empty" : words_.text(value)) + ", both wrote it, and both " +
            (committed ? "committed" : "took effect");
   }
+  /// A lost update in which only one of the two transactions read the key. The second miss shows the order of the two writes.
+  [[nodiscard]] std::optional<Headline> lost_blind_write(std::vector<MissedWrite> misses) const {
+    if (!registers() || !history_.transactional() || anomaly_of(case_, it_) != Anomaly::lost_update) return std::nullopt;
+    const auto is_overwriter = [&](const MissedWrite& miss) {
+      return miss.link->relation == Relation::anti_dependency && miss.known.size() == 1 && is(miss.known.front(), Relation::write_order) &&
+             case_.write(miss.link->from, miss.link->place) && visible(miss) && !by_scan(miss);
+    };
+    const auto others = std::stable_partition(misses.begin(), misses.end(), is_overwriter);
+    if (others - misses.begin() != 1 || misses.size() != 2) return std::nullopt;
+    const MissedWrite &lost = misses.front(), &order = misses.back();
+    if (!direct(order) || !visible(order) || order.write != lost.write) return std::nullopt;
+    return about_misses(actor(lost.read) + " " + say_.answer(lost.read, lost.write) + " and then overwrote " +
+                            the_write_of(lost.write, lost.read) + " without having seen it. That write came first, because " +
+                            read_after(order, false),
+                        misses);
+  }
   /// Two reads that put two writes in opposite orders.
   [[nodiscard]] std::optional<std::string> opposite_orders(const MissedWrite& a, const MissedWrite& b) const {
     if (registers() && direct(a) && direct(b) && has_old_value(b.read) && last_seen(b) && link(*last_seen(b)).op_to == a.read) {
@@ -479,10 +497,13 @@ class HeadlineWriter {
     if (misses.size() == 1 && others.size() == 1 && visible(a) && visible(b)) {
       if (std::optional<std::string> lost = lost_update(a, b)) return about_misses(*lost, {a, b});
       if (a.read == b.read && a.write == b.write) return one_missed(a);
+      if (std::optional<Headline> lost = lost_blind_write({a, b})) return *lost;
       const std::optional<std::string> opposite = by_facts(a.known) && by_facts(b.known) ? opposite_orders(a, b) : std::nullopt;
       if (opposite) return about_misses(*opposite, {a, b});
       if (one.size() == other.size()) return several_missed({a, b});
     }
+    if (registers() && history_.transactional() && anomaly_of(case_, it_) == Anomaly::lost_update)
+      return of_cycle(one.size() == 2 ? one : other);
     return of_cycle(one.size() >= other.size() ? one : other);  // the shorter cycle only settles the order of the writes
   }
 

@@ -25,7 +25,9 @@ const Counterexample* counterexample_of(const Judgement& judgement, const Model&
 void add_names(const Counterexample& found, std::set<std::string>& names) {
   const bool is_internal = found.anomaly == Anomaly::own_write_missed || found.anomaly == Anomaly::non_repeatable_read;
   if (is_internal) names.insert("internal");
-  if (found.anomaly == Anomaly::lost_update) names.insert("lost-update");
+  // A lost blind write needs an order besides the dependencies. Elle reports it only as a cycle.
+  const bool needs_order = found.phenomenon == Phenomenon::g_single_process || found.phenomenon == Phenomenon::g_single_realtime;
+  if (found.anomaly == Anomaly::lost_update && !needs_order) names.insert("lost-update");
   if (!found.phenomenon) {
     if (!is_internal) names.emplace(found.anomaly == Anomaly::fractured_read ? "G-single-item" : name_of(found.anomaly));
     return;

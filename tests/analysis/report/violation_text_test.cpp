@@ -50,6 +50,27 @@ TEST(ViolationText, LocatesOperationsByNumberInAFileOfOneLine) {
   expect_in_block(block("\n"), "lines 1, 3;");
 }
 
+TEST(ViolationText, CallsAnOverwrittenBlindWriteALostUpdate) {
+  const auto explained = [](int bob_begins, const std::string& first_line) {
+    const std::string bob = std::to_string(bob_begins), bob_ends = std::to_string(bob_begins + 10);
+    const std::string text = first_line + R"(
+{"process":"ann","txn":[{"op":"read","key":"x","value":10},{"op":"write","key":"x","value":9}],"call":10,"return":60}
+{"process":"bob","txn":[{"op":"write","key":"x","value":7}],"call":)" +
+                             bob + R"(,"return":)" + bob_ends + R"(}
+{"process":"bob","txn":[{"op":"read","key":"x","value":9}],"call":90,"return":95}
+)";
+    return check(load_bytes("history", text).value().history, kStrictSerializable).counterexample.value();
+  };
+  const std::string initial = R"({"clio":1,"initial":10})";
+  const std::string written = R"({"process":"al","txn":[{"op":"write","key":"x","value":10}],"call":0,"return":1})";
+  for (const std::string& first_line : {initial, written}) {
+    const Counterexample why = explained(20, first_line);
+    EXPECT_EQ(name_of(why.anomaly), "lost-update");
+    expect_in_block(why.explanation, "and then overwrote bob's write of 7 (line 3) without having seen it");
+  }
+  EXPECT_NE(name_of(explained(70, initial).anomaly), "lost-update") << "ann had committed before bob wrote";
+}
+
 TEST(ViolationText, TellsEachThingOnce) {
   const History history = test::history_of(kOverwrittenValueIsRead);
   Counterexample why = with_two_edges(history);
