@@ -46,6 +46,7 @@ nav:
           - docs/objects.md
           - docs/version-order.md
           - docs/anomalies.md
+          - docs/causes.md
           - docs/watch.md
           - docs/certificates.md
           - docs/lint.md

@@ -57,7 +57,7 @@ class Explainer {
     }
     if (story) tell(history_, std::move(*story), result_);
     if (few_) note_few_elements(view_, *few_, result_.operations, result_.proof);
-    result_.cause = cause_of(history_, result_);
+    add_cause(history_, model, result_);
     return std::move(result_);
   }
 

@@ -16,6 +16,7 @@ constexpr CauseNames kCauseNames[] = {
     {"dependency", "before a dependency"},
     {"concurrent-writes", "concurrent writes"},
     {"client-moved", "after a client moved"},
+    {"restart", "lost in a restart"},
 };
 
 }  // namespace

@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "checker/history/ids.hpp"
+
 namespace clio {
 
 /// How replication caused an anomalous read (docs/anomalies.md).
@@ -13,6 +15,13 @@ enum class CauseCode : std::uint8_t {
   dependency,         ///< a write became visible before one that it depends on
   concurrent_writes,  ///< replicas ordered concurrent writes differently
   client_moved,       ///< the client moved to a node that lacked what it had seen or written
+  restart,            ///< the replica had the write, and lost it in a restart
+};
+
+/// What the recording proves about one anomalous read.
+struct ReadCause {
+  CauseCode code = CauseCode::unknown;
+  OpId missed = kNoOp;  ///< the update that the read should have seen; kNoOp if none is known
 };
 
 /// The name in JSON and CSV, such as "concurrent-writes".

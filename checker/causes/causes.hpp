@@ -1,28 +1,69 @@
 #pragma once
 
 #include <span>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "checker/causes/cause_code.hpp"
-#include "checker/models/catalogue.hpp"
+#include "checker/causes/missed_update.hpp"
+#include "checker/causes/primary_log.hpp"
+#include "checker/causes/replica_events.hpp"
 #include "checker/relations/base_relations.hpp"
 
 namespace clio {
 
-struct ReadCause {
-  CauseCode code = CauseCode::unknown;
-  OpId missed = kNoOp;  ///< the update that the read should have seen; kNoOp if none is known
+/// What the recording proves about the node that served a read, and about an update that the read missed.
+struct ReplicaState {
+  enum class Is : std::uint8_t {
+    unknown,
+    up_to_date,      ///< the node had the update
+    behind,          ///< it had not got the update yet; nobody knows if it ever did
+    catching_up,     ///< it got the update after the read
+    reordering,      ///< it had the update, and ordered the concurrent write `proof` after it
+    restarted,       ///< it had lost the update in a restart
+    after_failover,  ///< a failover lost the update
+  };
+  Is is = Is::unknown;
+  OpId proof = kNoOp;                              ///< otherwise the response that shows the state, if a history is the evidence
+  Time answered = kNever, applied = kNever;        ///< of `catching_up`, if a trace is the evidence
+  std::string old_primary = {}, new_primary = {};  ///< of `after_failover`, if a trace is the evidence
 };
 
-/// Derives the causes of anomalous reads from a history. Lifetime: borrows `relations`.
+/// A cause with its evidence.
+struct Diagnosis {
+  CauseCode code = CauseCode::unknown;
+  MissedUpdate missed;  ///< by the anomalous read, or by a read that it conflicts with
+  ReplicaState state = {};
+};
+
+/// Derives the causes of anomalous reads (docs/causes.md). A trace replaces the history's versions as evidence.
+/// Cost: O(n log n) in all for indexes, and O(log n + k log k) for a counterexample of k operations. Not thread-safe.
+/// Lifetime: borrows the history and `events`, which may be null.
 class Causes {
  public:
-  explicit Causes(const BaseRelations& relations) : relations_(relations) {}
+  explicit Causes(const History& history, const ReplicaEvents* events = nullptr);
+  explicit Causes(const BaseRelations& relations, const ReplicaEvents* events = nullptr) : Causes(relations.history(), events) {}
 
-  /// `counterexample` is sorted, contains `read` and violates `model`.
+  /// `counterexample` is sorted, contains `read` and violates `model`. If `read` is an update, the cause is that of a read among them.
   [[nodiscard]] ReadCause of(OpId read, const Model& model, std::span<const OpId> counterexample) const;
+  /// The same cause, with its evidence.
+  [[nodiscard]] Diagnosis diagnose(OpId read, const Model& model, std::span<const OpId> counterexample) const;
+
+  /// The acknowledged updates that a failover provably lost, sorted. This includes those that later writes overwrote.
+  [[nodiscard]] std::vector<OpId> lost_in_failovers() const;
 
  private:
-  const BaseRelations& relations_;
+  [[nodiscard]] Diagnosis diagnose(const MissedUpdate& own, const Model& model, std::span<const OpId> counterexample) const;
+  [[nodiscard]] Diagnosis diagnose(const MissedUpdate& missed) const;
+  [[nodiscard]] ReplicaState state_by_history(const MissedUpdate& missed) const;
+  [[nodiscard]] ReplicaState state_by_trace(const MissedUpdate& missed) const;
+
+  const History& history_;
+  const ReplicaEvents* events_;
+  Sightings sightings_;
+  PrimaryLog log_;
+  std::vector<std::pair<NodeId, Time>> crashes_;  // by the annotations, sorted
 };
 
 }  // namespace clio

@@ -1,17 +1,16 @@
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 
-#include "checker/history/history.hpp"
+#include "checker/causes/causes.hpp"
 #include "checker/verdict.hpp"
 
 namespace clio {
 
-/// Describes what the replicas did, for example "n1 was one version behind (19 of 20)." It states only what the recorded `node` and
-/// `version` fields prove, and considers only the operations in the explanation. Returns nullopt if these fields add nothing new.
-[[nodiscard]] std::optional<std::string> cause_of(const History& history, const Counterexample& counterexample);
+/// Sets the counterexample's `cause_code` and `cause`, such as "n2 showed the write of 83 before the write of 85, on which it depends."
+/// Without evidence there is no sentence. `events` may be null. Cost: O(n log n) if the history names nodes.
+Diagnosis add_cause(const History& history, const Model& model, Counterexample& counterexample, const ReplicaEvents* events = nullptr);
 
 /// True if `word` appears in `text` as a whole word: "crash of n1" mentions n1, and "crash of n10" does not.
 [[nodiscard]] bool mentions(std::string_view text, std::string_view word);

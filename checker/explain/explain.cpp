@@ -174,7 +174,7 @@ class Explainer {
     } else {
       explain_built_in();
     }
-    counterexample_.cause = cause_of(history_, counterexample_);
+    add_cause(history_, model_, counterexample_);
     complete_picture(history_, model_, decide_, limits_, counterexample_);
   }
 

@@ -217,9 +217,10 @@ class LectureTest(ReportTest):
             {"annotation": "backup", "begin": 0, "end": 5},
             {"process": 3, "op": "read", "key": "y", "value": None, "call": 0, "return": 10},
             {"process": 1, "op": "write", "key": "x", "value": 1, "call": 1000, "return": 1010, "node": "n0", "version": 1},
-            {"process": 2, "op": "read", "key": "x", "value": None, "call": 1100, "return": 1110, "node": "n1", "version": 0}])
+            {"process": 2, "op": "read", "key": "x", "value": None, "call": 1100, "return": 1110, "node": "n1", "version": 0},
+            {"process": 2, "op": "read", "key": "x", "value": 1, "call": 1200, "return": 1210, "node": "n1", "version": 1}])
         self.open(self.report(path))
-        self.assertEqual(self.text(".violation.current .cause"), "Cause: n1 was one version behind (0 instead of 1).")
+        self.assertIn("Cause: n1 lagged: it caught up with the write of 1 only after the read", self.text(".violation.current .cause"))
         self.assertEqual(self.text(".violation.current .meanwhile"), "Meanwhile: crash of <b>n1</b>, ended 12 ms before the read")
         tops = [self.value(f"document.querySelector('{part}').getBoundingClientRect().top") for part in (".headline", ".explanation", ".lattice")]
         self.assertEqual(tops, sorted(tops))

@@ -77,8 +77,8 @@ mutant(NAME lists_may_shrink TESTS clio_evidence_tests FILE checker/explain/obje
 mutant(NAME locks_are_acquired_again_unnoticed TESTS clio_evidence_tests FILE checker/explain/objects/mutex_story.cpp
   FIND "if (earlier.size() > releases.not_after(op)) faults" REPLACE "if (false) faults"
   CAUGHT_BY "${names}")
-mutant(NAME causes_need_no_proof TESTS clio_evidence_tests FILE checker/explain/cause.cpp
-  FIND "history_.version(op) > history_.version(newest)" REPLACE "history_.version(op) >= history_.version(newest)"
+mutant(NAME causes_need_no_proof TESTS clio_evidence_tests FILE checker/causes/primary_log.cpp
+  FIND "followers.size() >= kFollowingClientsMin &&" REPLACE "followers.size() + kFollowingClientsMin > 0 &&"
   CAUGHT_BY "Causes.*:Cause.*:*Cause*")
 
 # What fell short.

@@ -371,10 +371,12 @@ class JudgingTest(ClioTest):
             self.assertFalse(clio.check(refused))
 
     def test_a_violation_has_its_cause_and_the_blamed_operation(self):
-        history = [{"annotation": "crash of n1", "begin": 7, "end": 8}, {**STALE[0], "node": "n0", "version": 1}, {**STALE[1], "node": "n1", "version": 0}]
+        history = [{"annotation": "crash of n1", "begin": 7, "end": 8}, {**STALE[0], "node": "n0", "version": 1}, {**STALE[1], "node": "n1", "version": 0},
+                   {**STALE[1], "value": 1, "call": 10, "return": 11, "node": "n1", "version": 1}]
         for clio in self.ways.values():
             verdict = clio.check(history, "linearizable")
-            self.assertEqual((verdict.cause, verdict.meanwhile), ("n1 was one version behind (0 instead of 1).", ["crash of n1, during the read"]))
+            self.assertRegex(verdict.cause, "^n1 lagged: it caught up with the write of 1 only after the read")
+            self.assertEqual(verdict.meanwhile, ["crash of n1, during the read"])
             self.assertEqual((verdict.blamed["op"], [each["id"] for each in verdict.shown]), ("read", [0, 1]))
             holds = clio.check(history, "sequential")
             self.assertEqual((holds.cause, holds.meanwhile, holds.remarks, holds.proof, holds.blamed, holds.shown), ("", [], [], "", None, []))

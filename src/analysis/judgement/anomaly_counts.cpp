@@ -10,6 +10,7 @@
 #include <limits>
 #include <map>
 
+#include "checker/causes/causes.hpp"
 #include "checker/engines/stage.hpp"
 #include "src/analysis/judgement/judgement.hpp"
 #include "src/analysis/judgement/violations.hpp"
@@ -43,7 +44,7 @@ std::vector<std::pair<Id, std::size_t>> largest_first(const std::map<Id, std::si
 }  // namespace
 
 std::vector<ModelAnomalies> anomalies_of(const Judgement& judgement, const BaseRelations& relations, CheckOptions options,
-                                         Counting counting) {
+                                         Counting counting, const ReplicaEvents* events) {
   const std::vector<const Verdict*> verdicts =
       counting == Counting::none ? std::vector<const Verdict*>() : counted_verdicts(judgement, counting);
   if (verdicts.empty()) return {};
@@ -65,7 +66,7 @@ std::vector<ModelAnomalies> anomalies_of(const Judgement& judgement, const BaseR
     found.list = {.model = verdict->model, .extent = AnomalyList::Extent::first_reads, .operations = {}};
     if (can_finish) found.list = list_anomalies(relations, *verdict, options, operations_max);
     for (const AnomalousOperation& one : found.list.operations) {
-      if (!causes) causes.emplace(relations);
+      if (!causes) causes.emplace(relations, events);
       found.causes.push_back(causes->of(one.op, *verdict->model, one.counterexample));
     }
   }

@@ -6,12 +6,13 @@
 #include <utility>
 #include <vector>
 
-#include "checker/causes/causes.hpp"
+#include "checker/causes/cause_code.hpp"
 #include "checker/listing/anomalous_reads.hpp"
 
 namespace clio {
 
 struct Judgement;
+struct ReplicaEvents;
 
 /// For which violated models the anomalous reads are listed, and at what cost.
 enum class Counting : std::uint8_t {
@@ -34,8 +35,9 @@ struct AnomalyCounts {
 };
 
 /// Lists the anomalous reads for the violated verdicts of a judgement, in their order. `relations` are those of its history.
+/// `events` are further evidence for the causes, and may be null.
 [[nodiscard]] std::vector<ModelAnomalies> anomalies_of(const Judgement& judgement, const BaseRelations& relations, CheckOptions options,
-                                                       Counting counting);
+                                                       Counting counting, const ReplicaEvents* events = nullptr);
 
 /// Null if the anomalous reads were not listed for this model.
 [[nodiscard]] const ModelAnomalies* anomalies_under(const Judgement& judgement, const Model& model);

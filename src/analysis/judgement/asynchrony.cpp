@@ -6,6 +6,7 @@
 
 #include "adapters/lint.hpp"
 #include "adapters/load/moved_times.hpp"
+#include "checker/causes/causes.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/wording/describe.hpp"
@@ -22,10 +23,11 @@ std::optional<LeastStaleness> least_staleness_or_failure(const History& history,
 
 }  // namespace
 
-Asynchrony measure_asynchrony(const History& history, const Limits& limits) {
+Asynchrony measure_asynchrony(const History& history, const Limits& limits, const ReplicaEvents* events) {
   Asynchrony measured;
   if (history.empty()) return measured;
   measured.lost = lost_writes(history);
+  if (history.node_count() > 0 && can_measure_losses(history)) measured.lost_in_failovers = Causes(history, events).lost_in_failovers();
   measured.lacks_final_reads = !measured.lost && can_measure_losses(history);
   measured.duplicates = duplicate_dequeues(history);
   if (!history.timed() || times_are_places(history)) return measured;
@@ -36,6 +38,7 @@ Asynchrony measure_asynchrony(const History& history, const Limits& limits) {
   measured.least = least_staleness_or_failure(history, limits);
   std::vector<std::int64_t> times;
   for (const WriteDelay& delay : write_delays(history).value_or(std::vector<WriteDelay>())) {
+    if (std::binary_search(measured.lost_in_failovers.begin(), measured.lost_in_failovers.end(), delay.write)) continue;
     if (delay.time > measured.slowest.time) measured.slowest = delay;
     times.push_back(delay.time);
   }

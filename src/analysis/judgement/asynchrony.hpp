@@ -18,13 +18,14 @@ struct Asynchrony {
   std::optional<Spread> visible_after;
   WriteDelay slowest;  ///< the write that took longest to become visible; valid only if `visible_after` is set
   std::optional<LostWrites> lost;
-  bool lacks_final_reads = false;  ///< true if `lost` is absent only because the history has no final reads
-  std::vector<OpId> duplicates;    ///< the dequeues that returned a value more often than it was enqueued
+  std::vector<OpId> lost_in_failovers = {};  ///< the acknowledged writes that a failover provably lost, overwritten or not; sorted
+  bool lacks_final_reads = false;            ///< true if `lost` is absent only because the history has no final reads
+  std::vector<OpId> duplicates;              ///< the dequeues that returned a value more often than it was enqueued
 };
 
 /// Measures all metrics. `limits` apply to the search for the smallest staleness bound, and the other metrics take O(n log n). If that
-/// search throws UserObjectError, the bound is reported as undecided.
-[[nodiscard]] Asynchrony measure_asynchrony(const History& history, const Limits& limits);
+/// search throws UserObjectError, the bound is reported as undecided. `events` are further evidence for lost writes, and may be null.
+[[nodiscard]] Asynchrony measure_asynchrony(const History& history, const Limits& limits, const ReplicaEvents* events = nullptr);
 /// Measures the same metrics quickly, for printing next to the verdicts. The search for the staleness bound gets at most 2 s, and at most a
 /// quarter of `limits.time`.
 [[nodiscard]] Asynchrony measure_asynchrony(const Judgement& judgement, Limits limits);

@@ -9,6 +9,7 @@
 #include "adapters/lint.hpp"
 #include "adapters/lint/gaps.hpp"
 #include "adapters/lint/unread_members.hpp"
+#include "checker/explain/cause.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/schedule.hpp"
@@ -217,6 +218,19 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
   }
 }
 
+/// The checker has derived the causes from the history. A trace is better evidence.
+void add_causes_and_counts(Judgement& judgement, const BaseRelations& relations, const Question& question) {
+  const auto is_violated = [](const Verdict& verdict) { return verdict.answer == Answer::violated; };
+  if (std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), is_violated)) return;
+  const bool needs_causes = question.options.explain || question.counting != Counting::none;
+  const std::shared_ptr<const ReplicaEvents> events =
+      question.replica_events && needs_causes ? question.replica_events(judgement) : nullptr;
+  for (Verdict& verdict : judgement.verdicts) {
+    if (events && verdict.counterexample) add_cause(relations.history(), *verdict.model, *verdict.counterexample, events.get());
+  }
+  judgement.anomalies = anomalies_of(judgement, relations, question.options, question.counting, events.get());
+}
+
 }  // namespace
 
 ReadOptions::Asked asked_of(const Question& question) {
@@ -278,7 +292,7 @@ Judgement judge(std::string path, const History& history, const Question& questi
     answer(judgement, relations, question);
     warn(judgement, question, findings.get());
     if (judgement.judged()) compare_with_elle(judgement, relations, question);
-    if (judgement.judged()) judgement.anomalies = anomalies_of(judgement, relations, question.options, question.counting);
+    if (judgement.judged()) add_causes_and_counts(judgement, relations, question);
   } catch (const UserObjectError& wrong) {
     judgement.error = InputError{.line = 0, .message = wrong.what()};
   } catch (const std::bad_alloc&) {

@@ -28,6 +28,8 @@ struct Question {
   /// Adya's PL-2.99 was asked for. It is adya-serializable only in a history without scans.
   bool allows_phantoms = false;
   Counting counting = Counting::none;
+  /// Returns what the run's trace says about the replicas, or null. It is called at most once, and only if a violation needs a cause.
+  std::function<std::shared_ptr<const ReplicaEvents>(const struct Judgement&)> replica_events = nullptr;
 };
 
 /// What a reader needs of the question to weigh unknown words.

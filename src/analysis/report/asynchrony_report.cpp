@@ -1,10 +1,13 @@
 // Tested by tests/apps/cli/transcripts/asynchronous.txt and tests/analysis/report/asynchrony_test.cpp.
 #include "src/analysis/report/asynchrony_report.hpp"
 
+#include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <nlohmann/json.hpp>
 
 #include "checker/history/duration.hpp"
+#include "checker/measures/missed_writes.hpp"
 #include "checker/wording/rounded_time.hpp"
 #include "src/support/text/words.hpp"
 
@@ -47,11 +50,33 @@ NumberText visible_after_text(const History& history, const Spread& spread, cons
   return text;
 }
 
-NumberText lost_writes_text(const History& history, const LostWrites& lost) {
-  std::string number = (lost.count > lost.writes.size() ? "at least " : "") + std::to_string(lost.count) + " of " +
-                       counted(lost.acknowledged, "acknowledged write");
+/// Adds the losses that a failover proves to those that the final reads show.
+LostWrites with_failovers(const History& history, LostWrites lost, const std::vector<OpId>& in_failovers) {
+  if (in_failovers.empty()) return lost;
+  std::vector<OpId> all;
+  std::set_union(lost.writes.begin(), lost.writes.end(), in_failovers.begin(), in_failovers.end(), std::back_inserter(all));
+  lost.writes = std::move(all);
+  lost.count = std::max(lost.count, lost.writes.size());
+  lost.acknowledged = 0;
+  for (std::size_t i = 0; i < history.size(); ++i) lost.acknowledged += is_ok_write(history, id_at<OpId>(i)) ? 1 : 0;
+  return lost;
+}
+
+std::string coverage_of_losses(const History& history, const Asynchrony& measured) {
+  const std::string in_failovers = std::to_string(measured.lost_in_failovers.size()) + " provably lost in a failover";
+  if (!measured.lost) return in_failovers + "; there are no final reads to show other losses";
+  if (!measured.lost_in_failovers.empty()) return std::to_string(measured.lost->count) + " missing from the final reads, " + in_failovers;
+  return history.object() == Object::register_ ? "by the final reads, which do not show a lost write that was later overwritten"
+                                               : "by the final reads";
+}
+
+NumberText lost_writes_text(const History& history, const Asynchrony& measured) {
+  const LostWrites lost = with_failovers(history, measured.lost.value_or(LostWrites()), measured.lost_in_failovers);
+  const bool is_lower_bound = lost.count > lost.writes.size() || !measured.lost_in_failovers.empty();
+  std::string number =
+      (is_lower_bound ? "at least " : "") + std::to_string(lost.count) + " of " + counted(lost.acknowledged, "acknowledged write");
   if (lost.amount > 0) number += "; the final reads are off by " + std::to_string(lost.amount);
-  NumberText text{.label = "lost writes", .lines = {number}};
+  NumberText text{.label = "lost writes", .lines = {number, coverage_of_losses(history, measured)}};
   if (!lost.writes.empty()) text.lines.push_back(some_operations(history, lost.writes));
   if (lost.unread_keys > 0) text.lines.push_back("not measured: " + counted(lost.unread_keys, "key") + " without a final read");
   return text;
@@ -86,8 +111,9 @@ std::vector<NumberText> asynchrony_text(const History& history, const Asynchrony
   std::vector<NumberText> numbers;
   if (measured.least) numbers.push_back(least_bound_text(history, *measured.least));
   if (measured.visible_after) numbers.push_back(visible_after_text(history, *measured.visible_after, measured.slowest));
-  if (measured.lost) numbers.push_back(lost_writes_text(history, *measured.lost));
-  if (measured.lacks_final_reads) {
+  if (measured.lost || !measured.lost_in_failovers.empty()) {
+    numbers.push_back(lost_writes_text(history, measured));
+  } else if (measured.lacks_final_reads) {
     const std::string how = history.timed() ? "mark reads as final, or pass --settled-after DURATION" : "mark reads as final in the file";
     numbers.push_back({.label = "lost writes", .lines = {"not measured: no final reads; " + how}});
   }
@@ -125,6 +151,7 @@ void add_asynchrony(nlohmann::ordered_json& json, const History& history, const 
                            {"unread_keys", lost->unread_keys}};
     if (history.object() == Object::counter) json["lost_writes"]["amount"] = lost->amount;
   }
+  if (!measured.lost_in_failovers.empty()) json["lost_in_failovers"] = ids_for_programs(history, measured.lost_in_failovers);
   if (!measured.duplicates.empty()) json["duplicates"] = ids_for_programs(history, measured.duplicates);
 }
 

@@ -46,6 +46,7 @@ OrderedJson violation_json(const Judgement& judgement, const Counterexample& cou
   if (!counterexample.degraded.empty()) json["degraded"] = counterexample.degraded;
   if (counterexample.disputed) json["disputed"] = true;
   if (counterexample.cause) json["cause"] = *counterexample.cause;
+  if (counterexample.cause_code != CauseCode::unknown) json["cause_code"] = name_of(counterexample.cause_code);
   for (const auto& [annotation, phrase] : annotations_near(judgement.history(), counterexample)) {
     OrderedJson one{{"annotation", annotation.text}, {"begin", annotation.begin}};
     if (annotation.end != kNever) one["end"] = annotation.end;

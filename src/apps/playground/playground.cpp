@@ -18,6 +18,7 @@
 #include "base/files/input_text.hpp"
 #include "base/text/shell_word.hpp"
 #include "src/analysis/judgement/judgement.hpp"
+#include "src/analysis/judgement/replica_trace.hpp"
 #include "src/analysis/report/html/document.hpp"
 #include "src/analysis/report/json.hpp"
 #include "src/apps/playground/open_reads.hpp"
@@ -199,6 +200,7 @@ std::string playground_answer(std::string_view name, std::string_view bytes) try
 std::string playground_page(const History& history, std::string_view trace) {
   Question asked = question();
   if (history.size() > kShortRunMax) asked.options.limits.search_time = asked.options.limits.explain_time = std::chrono::milliseconds(20);
+  asked.replica_events = [&](const Judgement& judged) { return replica_events_in(trace, judged.history()); };
   const Judgement judgement = with_regular(judge({}, history, asked));
   if (!judgement.judged()) throw std::runtime_error("internal error: " + judgement.internal_error);
   PageExtras extras{.limits = asked.options.limits};

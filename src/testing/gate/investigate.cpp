@@ -370,6 +370,7 @@ class Investigation {
     if (!small_history_) return;
     const std::optional<run::Cause> cause = subject_.cause(*smallest_, *history_, *about_, *verdict.counterexample, [this](const History& other) { return violates(other); });
     if (!cause || kept_.site.stopped()) return;  // an undecided replay would pass for one that does not fail
+    failure_.recorded_cause = cause->of_replicas;
     failure_.cause = cause->sentence, failure_.chain = cause->chain, failure_.asynchronous = cause->asynchronous;
   }
 

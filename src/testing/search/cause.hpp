@@ -3,6 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "checker/causes/cause_code.hpp"
+
 namespace clio::run {
 
 /// A "what if" experiment: a replay of a failing run with the same seed, but with one thing changed.
@@ -13,9 +15,11 @@ struct Counterfactual {
 
 /// Explains how a run came to violate a model.
 struct Cause {
-  std::string sentence;               ///< a summary, such as that a replica applied a write too late; empty if the cause is unknown
-  std::vector<std::string> chain;     ///< the events that led to the violation, in chronological order
-  std::vector<Counterfactual> tried;  ///< in the order in which they were tried
+  CauseCode code = CauseCode::unknown;  ///< by the trace
+  std::string of_replicas;              ///< the code in words, as `clio check` prints it; empty if the cause is unknown
+  std::string sentence;                 ///< what the replays have confirmed; empty if they confirmed nothing
+  std::vector<std::string> chain;       ///< the events that led to the violation, in chronological order
+  std::vector<Counterfactual> tried;    ///< in the order in which they were tried
   /// True if a replay has confirmed that asynchronous replication caused the violation: writes were acknowledged before other replicas had
   /// them.
   bool asynchronous = false;

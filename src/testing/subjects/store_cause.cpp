@@ -1,7 +1,7 @@
 // Why a run went wrong, from its trace.
 //
 // Most consistency violations have one shape: somebody was told that a write is done, and somebody else was answered by a replica that did not
-// hold it yet (or no longer). So the search is for that pair in the core: a write W that was acknowledged, and an operation R that was answered
+// hold it yet (or no longer). The checker (checker/causes) names the cause and that pair: a write W that was acknowledged, and an operation R that was answered
 // without it and should have seen it. The trace then says who acknowledged W and when, which message was to bring it to the replica that
 // answered R, what became of that message, and what else happened meanwhile: crashes, cuts, changes of view.
 //
@@ -21,9 +21,9 @@
 #include <map>
 #include <optional>
 
-#include "checker/wording/describe.hpp"
-#include "checker/wording/phrases.hpp"
+#include "checker/explain/cause.hpp"
 #include "checker/history/history.hpp"
+#include "src/analysis/judgement/replica_trace.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio::run {
@@ -84,36 +84,16 @@ class CauseSearch {
     return nullptr;
   }
 
-  [[nodiscard]] bool wrote(const store::Recorded& recorded) const {
-    return recorded.status == store::Completed::Status::ok && recorded.command.operation != store::Operation::read && recorded.success;
-  }
-
   /// The acknowledged write and the operation that was answered without it.
   void pick() {
-    std::vector<std::size_t> core;
-    for (const OpId op : counterexample_.operations) core.push_back(index(history_.id_in_file(op)));
-    const auto better = [&](std::size_t w, std::size_t r) {  // same key, then the write that was over latest
-      if (!late_write_) return true;
-      const bool same = run_.operations[w].command.key == run_.operations[r].command.key, known = run_.operations[late_write_->id].command.key == run_.operations[reader_->id].command.key;
-      return same != known ? same : run_.operations[w].response > run_.operations[late_write_->id].response;
-    };
-    for (const std::size_t w : core) {
-      const store::Recorded& write = run_.operations[w];
-      if (!wrote(write)) continue;
-      for (const std::size_t r : core) {
-        const store::Recorded& reader = run_.operations[r];
-        if (r == w || reader.status != store::Completed::Status::ok || reader.call <= write.response || operations_[r].answered == nullptr || operations_[w].answered == nullptr) continue;
-        if (reader.command.operation == store::Operation::write) continue;
-        if (reader.command.key == write.command.key && reader.command.operation == store::Operation::read && reader.value == write.command.value) continue;  // it saw it
-        const TraceEvent* there = applied(operations_[w], reader.node);
-        const bool without = there == nullptr || there->at > operations_[r].answered->at || lost_since(reader.node, there->at, operations_[r].answered->at);
-        if (without && better(w, r)) late_write_ = &operations_[w], reader_ = &operations_[r];
-      }
-    }
-  }
-  /// Whether the node restarted in between: what it had applied, it may have lost.
-  [[nodiscard]] bool lost_since(Node node, Time from, Time until) const {
-    return std::any_of(run_.trace.begin(), run_.trace.end(), [&](const TraceEvent& event) { return event.what == What::stopped && event.node == node && event.at >= from && event.at <= until; });
+    const std::shared_ptr<const ReplicaEvents> events = replica_events_in(json_lines(run_.trace), history_);
+    Counterexample traced = counterexample_;
+    const Diagnosis diagnosis = add_cause(history_, model_, traced, events.get());
+    cause_.code = traced.cause_code;
+    cause_.of_replicas = traced.cause.value_or("");
+    if (diagnosis.missed.update == kNoOp) return;
+    const Traced &write = operations_[index(history_.id_in_file(diagnosis.missed.update))], &reader = operations_[index(history_.id_in_file(diagnosis.missed.read))];
+    if (write.answered != nullptr && reader.answered != nullptr) late_write_ = &write, reader_ = &reader;
   }
 
   void chain(Time time, const std::string& text) { events_.emplace(time, text); }
@@ -129,11 +109,7 @@ class CauseSearch {
     chain(reader_->invoked->at, "session " + std::to_string(store::index(reader_->token.session)) + " requests: " + reader_->what + " (op " + std::to_string(reader_->id) + ")");
     chain(answered.at, store::node_name(there) + " responds to op " + std::to_string(reader_->id) + ": " + answered.text);
     if (from != there) follow_message(from, there, arrived, answered.at);
-    const std::string replica = store::node_name(there), write = "the write of " + describe(history_.value_at(history_.value(id_at<OpId>(late_write_->id))));
-    if (arrived != nullptr) chain(arrived->at, replica + " applies op " + std::to_string(late_write_->id));
-    if (arrived == nullptr) cause_.sentence = replica + " never applied " + write + ".";
-    else if (arrived->at > answered.at) cause_.sentence = replica + " applied " + write + " too late, " + rounded_duration(answered.at, arrived->at, -6) + " after it had responded to the client.";
-    else cause_.sentence = replica + " had applied " + write + ", but lost it in a crash.";
+    if (arrived != nullptr) chain(arrived->at, store::node_name(there) + " applies op " + std::to_string(late_write_->id));
     meanwhile(late_write_->invoked->at, std::max(answered.at, arrived == nullptr ? 0 : arrived->at));
   }
 
@@ -244,7 +220,7 @@ class CauseSearch {
     for (const Counterfactual& one : cause_.tried) {
       if (!one.still_fails) needed.push_back(one.what);
     }
-    if (cause_.asynchronous) cause_.sentence = "Asynchronous replication: " + (cause_.sentence.empty() ? "writes are acknowledged before other replicas have them." : cause_.sentence);
+    if (cause_.asynchronous) cause_.sentence = "Asynchronous replication: writes are acknowledged before other replicas have them.";
     if (!needed.empty()) {
       if (!cause_.sentence.empty()) cause_.sentence += ' ';
       cause_.sentence += "The same seed passes if it is run " + listed(needed, "or") + ".";

@@ -1,4 +1,4 @@
-// Causes are told as far as node and version prove them, and no further.
+// A cause is stated only if the history proves it. tests/testing/causes compares the causes with what the included store really did.
 
 #include "checker/explain/cause.hpp"
 
@@ -11,127 +11,109 @@
 namespace clio::test {
 namespace {
 
-struct Where {
-  const char* node = nullptr;
-  std::optional<std::int64_t> version = std::nullopt;
+/// One operation of a history in which no two overlap. Version -1 stands for none.
+struct Served {
+  int process;
+  std::string op, key, value, node;
+  std::int64_t version = -1;
 };
 
-/// W(x)1 at t=0..10, W(x)2 at 20..120, R(x)1 at 200..210, with who answered the second write and the read.
-Counterexample stale_read(Where write, Where read) {
-  HistoryBuilder builder;
-  builder.set_timed(true);
-  const auto add = [&](Kind kind, int process, int value, Time call, Time response, Where where) {
-    Operation op{.kind = kind, .process = builder.process(process), .key = builder.key("x"), .value = builder.value(value), .call = call, .response = response};
-    if (where.node != nullptr) op.node = builder.node(where.node);
-    op.version = where.version;
-    builder.add(op);
-  };
-  add(Kind::write, 1, 1, 0, 10, {});
-  add(Kind::write, 1, 2, 20, 120, write);
-  add(Kind::read, 2, 1, 200, 210, read);
-  const auto built = std::move(builder).build();
-  return explained(*built, kLinearizable);
+History served_in_turn(const std::vector<Served>& operations, std::string lines = {}) {
+  int now = 0;
+  for (const Served& one : operations) {
+    now += 10;
+    lines += R"({"process":)" + std::to_string(one.process) + R"(,"op":")" + one.op + R"(","key":")" + one.key + R"(","value":)" + one.value +
+             R"(,"call":)" + std::to_string(now) + R"(,"return":)" + std::to_string(now + 5) + R"(,"node":")" + one.node + '"' +
+             (one.version < 0 ? "" : R"(,"version":)" + std::to_string(one.version)) + "}\n";
+  }
+  return native(lines);
 }
 
-TEST(Causes, NameTheReplicaThatWasBehind) {
-  EXPECT_EQ(stale_read({"n1", 7}, {"n3", 3}).cause, "n3 was behind (version 3 instead of 7).");
-  EXPECT_EQ(stale_read({"n1", 7}, {"n1", 3}).cause, "n1 had gone back from version 7 to 3.");
+std::string stated_cause(const std::vector<Served>& operations, const Model& model = kLinearizable, const std::string& header = {}) {
+  const Counterexample counterexample = explained(served_in_turn(operations, header), model);
+  return std::string(name_of(counterexample.cause_code)) + (counterexample.cause ? ": " + *counterexample.cause : "");
 }
 
-/// Explained by hand, so that the story is known: the last two operations are shown, and the last is blamed.
-std::optional<std::string> cause_in(const std::string& lines, const std::string& explanation = {}, Anomaly anomaly = Anomaly::stale_read) {
-  const History history = native(lines);
-  const OpId last = id_at<OpId>(history.size() - 1);
-  return cause_of(history, {.anomaly = anomaly, .explanation = explanation, .operations = all_operations(history), .blamed = last,
-                            .shown = {id_at<OpId>(history.size() - 2), last}});
+TEST(Causes, NameLagOnlyIfTheReplicaCatchesUp) {
+  std::vector<Served> operations{{0, "write", "x", "1", "n0", 1}, {1, "read", "x", "null", "n1", 0}};
+  EXPECT_EQ(stated_cause(operations), "unknown") << "the write may be lost";
+  operations.push_back({1, "read", "x", "1", "n1", 1});
+  EXPECT_EQ(stated_cause(operations), "lag: n1 lagged: it caught up with the write of 1 only after the read, as a later response shows (line 3).");
+  EXPECT_EQ(stated_cause(operations, kLinearizable, R"({"annotation":"crash of n1","begin":16,"end":17,"node":"n1"})" "\n"), "unknown")
+      << "n1 may have had the write before its crash";
 }
 
-TEST(Causes, SayWhoAnsweredWithoutVersionsUnlessTheExplanationDoes) {
-  const std::string lines = R"({"process":1,"op":"write","key":"x","value":2,"call":0,"return":1,"node":"n1"}
-{"process":2,"op":"read","key":"x","value":null,"call":2,"return":3,"node":"n3"})";
-  EXPECT_EQ(cause_in(lines), "the write of 2 went to n1, and the read to n3.");
-  EXPECT_EQ(cause_in(lines, "P2 found no value at n3, after n1 had acknowledged 2."), std::nullopt);
+TEST(Causes, TakeAVersionOfAnotherKeyAsCatchingUp) {
+  EXPECT_TRUE(stated_cause({{0, "write", "x", "1", "n0", 1}, {1, "read", "x", "null", "n1", 0}, {1, "read", "y", "null", "n1", 1},
+                            {0, "write", "y", "2", "n0", 2}}).starts_with("lag: "));
 }
 
-TEST(Causes, AreAboutTheStoryOfALargeCounterexampleOfAnyObject) {
-  for (const auto& [object, update, answer] : {std::tuple{"counter", "add", "0"}, {"set", "add", "[]"}, {"list", "append", "[]"}}) {
-    std::string lines = R"({"clio":1,"object":")" + std::string(object) + "\"}\n";
-    for (int i = 1; i <= 100; ++i) {
-      const std::string n = std::to_string(i);
-      lines += R"({"process":1,"op":")" + std::string(update) + R"(","key":"x","node":"n0","value":)" + n + R"(,"version":)" + n + "}\n";
+TEST(Causes, NameAFailoverIfANewEpochReusesThePosition) {
+  const std::vector<Served> operations{{0, "write", "x", "1", "n0", 1}, {0, "write", "x", "2", "n0", 2}, {1, "read", "x", "1", "n2", 1},
+                                       {0, "write", "x", "3", "n1", 1'000'000'002}, {1, "read", "x", "3", "n2", 1'000'000'002}};
+  EXPECT_EQ(stated_cause(operations),
+            "failover: a failover lost the write of 2: n1 took over from n0 without it, and continued at version 1000000002 (line 4).");
+  const History history = served_in_turn(operations);
+  EXPECT_EQ(Causes(history).lost_in_failovers(), std::vector{id_at<OpId>(1)}) << "although 3 overwrote it";
+}
+
+TEST(Causes, NameAFailoverWithoutEpochsIfTheClientsFollowThePrimary) {
+  const auto with_clients = [](int after_failover) {
+    std::vector<Served> operations;
+    for (int i = 1; i <= 20; ++i) {
+      const bool is_late = i > 10;
+      operations.push_back({i % 2 + (is_late ? after_failover : 0), "write", i == 10 ? "x" : "y", std::to_string(i), is_late ? "n1" : "n0",
+                            is_late ? i - 1 : i});
     }
-    lines += R"({"process":1,"op":"read","key":"x","node":"n1","version":99,"value":)" + std::string(answer) + "}\n";
-    EXPECT_EQ(cause_in(lines), "n1 was one version behind (99 instead of 100).") << object;
-    EXPECT_EQ(cause_in(lines, {}, Anomaly::duplicate_elements), std::nullopt) << "lag doubles nothing";
+    operations.push_back({0, "read", "x", "null", "n1", 19});
+    return stated_cause(operations);
+  };
+  EXPECT_TRUE(with_clients(0).starts_with("failover: a failover lost the write of 10")) << with_clients(0);
+  EXPECT_EQ(with_clients(2), "unknown") << "each node may accept the writes of its own clients";
+}
+
+TEST(Causes, NameNoFailoverIfEveryNodeAcceptsWritesOrTheWriteSurvives) {
+  EXPECT_EQ(stated_cause({{0, "write", "x", "1", "n0", 1}, {1, "write", "y", "2", "n1", 1}, {1, "read", "x", "null", "n1", 1}}), "unknown");
+  const History survives =
+      served_in_turn({{0, "write", "x", "1", "n0", 1}, {0, "write", "y", "2", "n1", 1'000'000'001}, {1, "read", "x", "1", "n1", 1}});
+  EXPECT_TRUE(Causes(survives).lost_in_failovers().empty()) << "the positions begin again in each epoch";
+}
+
+TEST(Causes, NameAWriteThatOvertookItsDependency) {
+  EXPECT_EQ(stated_cause({{0, "write", "x", "85", "n0"}, {1, "read", "x", "85", "n1"}, {1, "write", "y", "83", "n1"},
+                          {2, "read", "y", "83", "n2"}, {2, "read", "x", "null", "n2"}}, kCausal),
+            "dependency: n2 showed the write of 83 before the write of 85, on which it depends.");
+}
+
+TEST(Causes, NameTheMoveOfAClientOnlyUnderAModelOfSessions) {
+  const std::vector<Served> operations{{0, "write", "x", "1", "n0"}, {0, "read", "x", "null", "n1"}, {1, "read", "x", "1", "n1"}};
+  EXPECT_EQ(stated_cause(operations, kReadYourWrites), "client-moved: the client moved from n0 to n1, which did not have the write of 1.");
+  EXPECT_TRUE(stated_cause(operations, kLinearizable).starts_with("lag: "));
+}
+
+TEST(Causes, NameConcurrentWritesThatTwoNodesOrderDifferently) {
+  const History history = served_in_turn({{0, "write", "x", "1", "n0"}, {1, "write", "x", "2", "n1"}, {0, "read", "x", "1", "n0"},
+                                          {1, "read", "x", "2", "n1"}, {0, "read", "x", "2", "n0"}, {1, "read", "x", "1", "n1"}});
+  const ReadCause cause = Causes(history).of(id_at<OpId>(5), kSequential, all_operations(history));
+  EXPECT_EQ(cause.code, CauseCode::concurrent_writes);
+  EXPECT_EQ(cause.missed, id_at<OpId>(1));
+}
+
+TEST(Causes, FindTheMissedUpdateOfOtherObjects) {
+  for (const auto& [object, update, stale, fresh] :
+       {std::tuple{"counter", "add", "1", "3"}, {"set", "add", "[1]", "[1,2]"}, {"list", "append", "[1]", "[1,2]"}}) {
+    const History history = served_in_turn({{0, update, "x", "1", "n0", 1}, {0, update, "x", "2", "n0", 2}, {1, "read", "x", stale, "n1", 1},
+                                            {1, "read", "x", fresh, "n1", 2}, {0, update, "y", "3", "n0", 3}},
+                                           R"({"clio":1,"object":")" + std::string(object) + "\"}\n");
+    const ReadCause cause = Causes(history).of(id_at<OpId>(2), kLinearizable, std::vector{id_at<OpId>(0), id_at<OpId>(1), id_at<OpId>(2)});
+    EXPECT_EQ(cause.missed, id_at<OpId>(1)) << object;
+    EXPECT_EQ(cause.code, CauseCode::lag) << object;
   }
 }
 
-TEST(Causes, AreNotInvented) {
-  EXPECT_EQ(stale_read({}, {}).cause, std::nullopt) << "nobody is named";
-  EXPECT_EQ(stale_read({"n1"}, {}).cause, std::nullopt) << "the reader's replica is not named";
-  EXPECT_EQ(stale_read({"n1"}, {"n1"}).cause, std::nullopt) << "the same replica, and no versions";
-  EXPECT_EQ(stale_read({"n1", 7}, {"n3", 7}).cause, std::nullopt) << "the replica was not behind";
-}
-
-/// n0 acknowledges W(x)1 as version 1, `writers` acknowledge writes of y with `versions`, and a final read at n1 finds nothing in x.
-std::optional<std::string> cause_of_lost_write(const std::vector<const char*>& writers, const std::vector<std::int64_t>& versions) {
-  HistoryBuilder builder;
-  builder.set_timed(true);
-  Time now = 0;
-  const auto add = [&](Kind kind, const char* key, ValueId value, const char* node, std::int64_t version) {
-    now += 10;
-    builder.add({.kind = kind, .process = builder.process(1), .key = builder.key(key), .value = value, .call = now, .response = now + 5,
-                 .node = builder.node(node), .version = version, .final = kind == Kind::read});
-  };
-  add(Kind::write, "x", builder.value(1), "n0", 1);
-  for (std::size_t i = 0; i < writers.size(); ++i) add(Kind::write, "y", builder.value(static_cast<std::int64_t>(i)), writers[i], versions[i]);
-  add(Kind::read, "x", kNull, "n1", versions.back());
-  const auto built = std::move(builder).build();
-  return explained(*built, kLinearizable).cause;
-}
-
-TEST(Causes, NameAFailoverWhereAnotherNodeHandsOutTheVersionAgain) {
-  EXPECT_EQ(cause_of_lost_write({"n1", "n1"}, {1, 2}), "a failover lost the write of 1: n1 took over from n0 and reused version 1.");
-}
-
-TEST(Causes, NameNoFailoverWithoutProof) {
-  EXPECT_EQ(cause_of_lost_write({"n1", "n1"}, {2, 3}), std::nullopt) << "n1 went on from the write";
-  EXPECT_EQ(cause_of_lost_write({"n1", "n0", "n1", "n0"}, {1, 2, 2, 3}), std::nullopt) << "all nodes take writes";
-  EXPECT_EQ(cause_of_lost_write({"n1", "n1", "n1"}, {1, 5, 2}), std::nullopt) << "versions do not count the store's writes";
-}
-
-TEST(Causes, NameNoFailoverIfTheWriteIsStillThere) {
-  const History history = native(R"({"process":0,"op":"write","key":"x","value":1,"call":0,"return":1,"node":"n0","version":1}
-{"process":1,"op":"write","key":"y","value":7,"call":2,"return":3,"node":"n1","version":1}
-{"process":1,"op":"read","key":"x","value":null,"call":4,"return":5,"node":"n1","version":1}
-{"process":1,"op":"read","key":"x","value":1,"call":6,"return":7,"node":"n1","version":2})");
-  EXPECT_EQ(explained(history, kLinearizable).cause, std::nullopt);
-}
-
-TEST(Causes, AreOnlyAboutTheOperationsOfTheStory) {
-  const History history = native(R"({"process":0,"op":"write","value":1,"call":0,"return":1,"node":"n1"}
-{"process":0,"op":"write","value":2,"call":2,"return":9,"node":"n1"}
-{"process":1,"op":"read","value":2,"call":3,"return":4,"node":"n2"}
-{"process":2,"op":"read","value":1,"call":5,"return":6,"node":"n5"})");
-  const std::vector<OpId> all = all_operations(history);
-  EXPECT_EQ(cause_of(history, {.anomaly = Anomaly::stale_read, .operations = all, .blamed = all.back(), .shown = all}), std::nullopt)
-      << "the read at n2 is not the blamed one";
-  EXPECT_EQ(cause_in(R"({"process":0,"op":"write","key":"x","value":1,"call":0,"return":1,"node":"n1","version":5}
-{"process":0,"op":"write","key":"y","value":1,"call":2,"return":3}
-{"process":1,"op":"read","key":"x","value":null,"call":4,"return":5,"node":"n2","version":1})"), std::nullopt) << "the write of x is not shown";
-}
-
-TEST(Causes, TellOfAReadThatWentBack) {
-  HistoryBuilder builder;
-  const auto add = [&](Kind kind, int process, int value, const char* node, std::optional<std::int64_t> version) {
-    builder.add({.kind = kind, .process = builder.process(process), .key = builder.key("x"), .value = builder.value(value), .node = builder.node(node), .version = version});
-  };
-  add(Kind::write, 1, 1, "n1", std::nullopt);
-  add(Kind::write, 1, 2, "n1", std::nullopt);
-  add(Kind::read, 2, 2, "n2", 2);
-  add(Kind::read, 2, 1, "n3", 1);
-  const auto built = std::move(builder).build();
-  EXPECT_EQ(explained(*built, kSequential).cause, "n3 was one version behind (1 instead of 2).");
+TEST(Causes, DoNotExplainAValueThatNobodyWrote) {
+  const History history = served_in_turn({{0, "write", "x", "1", "n0"}, {1, "read", "x", "7", "n1"}, {1, "read", "x", "1", "n1"}});
+  EXPECT_EQ(Causes(history).of(id_at<OpId>(1), kLinearizable, std::vector{id_at<OpId>(0), id_at<OpId>(1)}).code, CauseCode::unknown);
 }
 
 }  // namespace

@@ -63,7 +63,8 @@ TEST(GateCause, BlamesAsynchronousReplicationWhereWritesAreAcknowledgedEarly) {
     const Cause found = cause(asked);
     EXPECT_TRUE(found.asynchronous) << asked.protocol << ' ' << asked.mutant << ": " << found.sentence;
     EXPECT_TRUE(found.sentence.starts_with("Asynchronous replication: ")) << found.sentence;
-    EXPECT_NE(found.sentence.find(" applied the write of "), std::string::npos) << found.sentence;
+    EXPECT_NE(found.code, CauseCode::unknown) << asked.protocol;
+    EXPECT_NE(found.of_replicas.find(" the write of "), std::string::npos) << found.of_replicas;
     EXPECT_FALSE(found.chain.empty());
   }
 }

@@ -1,4 +1,6 @@
 // The gate as a whole: what it answers, what it leaves behind, whatever the number of threads and however it ends.
+#include "checker/explain/cause.hpp"
+#include "src/analysis/judgement/replica_trace.hpp"
 #include "src/testing/gate/gate.hpp"
 
 #include <gtest/gtest.h>
@@ -63,7 +65,7 @@ TEST_F(Gates, FailWithTheSmallestRunThatBreaksThePromiseAndItsCause) {
   EXPECT_LE(failure.operations_after, 6u);
   EXPECT_LT(failure.faults_after, failure.faults_before);
   EXPECT_TRUE(failure.asynchronous) << failure.cause;
-  EXPECT_NE(failure.cause.find(" applied the write of "), std::string::npos) << failure.cause;
+  EXPECT_NE(failure.recorded_cause.find(" the write of "), std::string::npos) << failure.recorded_cause;
   EXPECT_FALSE(failure.chain.empty());
   EXPECT_FALSE(failure.core.empty());
   const fs::path kept = folder_ / "latest" / failure.folder;
@@ -83,8 +85,11 @@ TEST_F(Gates, TellTheCauseAndTheFaultsAsCheckDoesForTheHistoryThatTheyKeep) {
   const Failure& failure = result.cases[0].failures[0];
   const auto loaded = load((folder_ / "latest" / failure.folder / failure.history).string());
   ASSERT_TRUE(loaded);
-  const Verdict verdict = check(loaded->history, *failure.model);
+  Verdict verdict = check(loaded->history, *failure.model);
   ASSERT_TRUE(verdict.counterexample);
+  const auto events = replica_events_in_file((folder_ / "latest" / failure.folder / "smallest-trace.jsonl").string(), loaded->history);
+  ASSERT_TRUE(events);
+  add_cause(loaded->history, *failure.model, *verdict.counterexample, events.get());
   EXPECT_EQ(failure.explanation, with_clients(verdict.counterexample->explanation));
   EXPECT_EQ(verdict.counterexample->cause, failure.recorded_cause);
   EXPECT_EQ(failure.meanwhile, meanwhile_text(loaded->history, *verdict.counterexample));

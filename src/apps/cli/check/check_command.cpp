@@ -35,6 +35,7 @@
 #include "src/analysis/judgement/joined_files.hpp"
 #include "src/analysis/judgement/out_of_memory.hpp"
 #include "src/analysis/judgement/parts_of_a_run.hpp"
+#include "src/analysis/judgement/replica_trace.hpp"
 #include "src/analysis/report/dot.hpp"
 #include "src/analysis/report/html/page.hpp"
 #include "src/analysis/report/json.hpp"
@@ -128,7 +129,7 @@ class CheckCommand final : public Command {
     command.add_option("--report", report_, "Write an HTML report with the verdicts and a timeline")->type_name("OUT");
     CLI::Option* anomalies = command.add_option("--anomalies", anomalies_, "List every anomalous read with its cause, as CSV if OUT ends in .csv, and otherwise as JSON Lines")->type_name("OUT");
     command.add_flag("--no-counts", no_counts_, "Do not count the anomalous reads, unless --anomalies lists them")->group(kOutput);
-    command.add_option("--trace", trace_, "Include this trace from 'clio record --trace' in the HTML report. Requires --report and a single history")->default_str("trace.jsonl beside the history")->type_name("FILE")->group(kOutput);
+    command.add_option("--trace", trace_, "Use this trace from 'clio record --trace' to find causes, and include it in the HTML report. Requires a single history")->default_str("trace.jsonl beside the history")->type_name("FILE")->group(kOutput);
     command.add_option("--dot", dot_, "Write the counterexamples as a Graphviz graph")->type_name("OUT")->group(kOutput);
     command.add_option("--certificate", certificate_, "Write a certificate: a proof of the verdict that 'clio verify' can check. Requires one model and one history")->type_name("OUT")->group(kOutput);
     CLI::Option* json_file = command.add_option("--json-file", json_file_, "Write the verdicts as JSON, in addition to the usual output")->type_name("OUT")->group(kOutput);
@@ -166,7 +167,9 @@ class CheckCommand final : public Command {
     if (!certificate_.empty() && (question.models.size() != 1 || inputs.size() != 1)) throw UsageError("--certificate requires exactly one model (-m) and one history");
     if (!certificate_.empty() && !question.slice.everything()) throw UsageError("--certificate requires the whole history; it cannot be used with --key, --process, --from or --to");
     if (join_ && !certificate_.empty()) throw UsageError("--certificate cannot be used with --join, because 'clio verify' reads a single file");
-    if (!trace_.empty() && (report_.empty() || inputs.size() != 1)) throw UsageError("--trace requires --report and a single history");
+    if (!trace_.empty() && inputs.size() != 1) throw UsageError("--trace requires a single history");
+    if (!trace_.empty() && report_.empty() && !std::filesystem::exists(trace_)) throw UsageError("--trace: " + printable(trace_) + " does not exist");
+    if (!join_) question.replica_events = [&](const Judgement& judgement) { return replica_events_of(judgement, console); };
     Outputs outputs(console, files_read(inputs));
     const auto output = [&](const char* option, const std::string& path, Derived kind) { return path.empty() ? nullptr : &outputs.open({option, path, kind}); };
     OutputFile* const page = output("--report", report_, Derived::page);
@@ -412,6 +415,15 @@ class CheckCommand final : public Command {
       console.out << (in_short_ ? judgement_in_short(judgement, text_) : judgement_text(judgement, text_)) << std::flush;
       if (witness_) console.out << views_text(judgement, limits, text_) << std::flush;
     }
+  }
+
+  /// A pipe can be read only once, and the report needs it.
+  [[nodiscard]] std::shared_ptr<const ReplicaEvents> replica_events_of(const Judgement& judgement, Console& console) const {
+    if (trace_.empty()) return replica_events_in_file(trace_beside(judgement.path), judgement.history());
+    if (!report_.empty() && !std::filesystem::is_regular_file(trace_)) return nullptr;
+    std::shared_ptr<const ReplicaEvents> events = replica_events_in_file(trace_, judgement.history());
+    if (!events && report_.empty()) console.err << printable(trace_) << ": not used for causes: it does not record the writes that the nodes of this history applied\n";
+    return events;
   }
 
   /// What a page shows besides. A trace that was asked for has to be readable; one that merely lies beside the history is left out, which the page says.

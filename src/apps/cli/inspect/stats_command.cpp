@@ -1,5 +1,6 @@
 // clio stats: what can be counted in a history: sizes, concurrency, latency, staleness, which replicas answered.
 
+#include <filesystem>
 #include <ostream>
 
 #include "src/apps/cli/command.hpp"
@@ -7,6 +8,7 @@
 #include "src/apps/cli/output/output_file.hpp"
 #include "src/apps/cli/output/progress_line.hpp"
 #include "src/analysis/draw/measures.hpp"
+#include "src/analysis/judgement/replica_trace.hpp"
 #include "src/analysis/report/html/shades.hpp"
 #include "src/analysis/report/json.hpp"
 #include "src/analysis/report/statistics_json.hpp"
@@ -38,7 +40,7 @@ class StatsCommand final : public Command {
     input_.add_paths(command);
     command.add_flag("--json", json_, "Print one line of JSON for each history");
     command.add_option("--report", report_, "Plot a single history. The extension of OUT selects the format: .html, .svg, or .json for the raw data")->type_name("OUT")->group(kPlots);
-    command.add_option("--trace", trace_, "Shade the periods when faults were active, according to this trace from 'clio record --trace'")->type_name("FILE")->group(kPlots);
+    command.add_option("--trace", trace_, "Use this trace from 'clio record --trace' to count lost writes, and to shade the faults in plots")->type_name("FILE")->group(kPlots);
     add_choice(command, "--unit", unit_, {"ns", "us", "ms", "s"}, "The unit of the history's times, for the axes")->default_str("from the file")->group(kPlots);
     colour_.add(command);
     limits_.add(command);
@@ -54,7 +56,9 @@ class StatsCommand final : public Command {
     const Format* format = input_.format();
     ReadOptions reading = input_.read_options();
     const std::vector<Input> inputs = input_.inputs(console);
-    if (report_.empty() && (!trace_.empty() || !unit_.empty())) throw UsageError("--trace and --unit apply only to plots; pass --report OUT");
+    if (report_.empty() && !unit_.empty()) throw UsageError("--unit applies only to plots; pass --report OUT");
+    if (!trace_.empty() && inputs.size() != 1) throw UsageError("--trace requires a single history");
+    if (!trace_.empty() && report_.empty() && !std::filesystem::exists(trace_)) throw UsageError("--trace: " + printable(trace_) + " does not exist");
     if (!report_.empty() && inputs.size() != 1) throw UsageError("--report requires a single history; found " + std::to_string(inputs.size()));
     if (!report_.empty() && !report_.ends_with(".html") && !report_.ends_with(".svg") && !report_.ends_with(".json")) throw UsageError("--report: found " + report_ + "; expected a name that ends with .html, .svg or .json");
     const Palette palette = colour_.palette(console);
@@ -104,7 +108,9 @@ class StatsCommand final : public Command {
     if (measured.staleness) measured.atomicity = decide_atomicity(relations, limits);
     Limits bounded = limits;
     bounded.time = limits.time.value_or(for_least_bound);
-    measured.asynchrony = measure_asynchrony(history, bounded);
+    const bool can_reread_trace = plots == nullptr || std::filesystem::is_regular_file(trace_);
+    const std::string trace = trace_.empty() ? trace_beside(input.path) : can_reread_trace ? trace_ : "";
+    measured.asynchrony = measure_asynchrony(history, bounded, replica_events_in_file(trace, history).get());
     if (plots) plot(input.path, history, measured.staleness, *plots);
     return json_ ? statistics_json(input.path, history, measured) + "\n" : statistics_text(input.path, history, measured, palette);
   }

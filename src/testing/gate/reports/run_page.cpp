@@ -11,6 +11,7 @@
 #include "src/testing/gate/reports/failed_case.hpp"
 #include "src/testing/gate/reports/report_words.hpp"
 #include "src/analysis/judgement/judgement.hpp"
+#include "src/analysis/judgement/replica_trace.hpp"
 #include "src/analysis/report/html/page.hpp"
 #include "src/support/text/joined.hpp"
 
@@ -20,6 +21,9 @@ namespace {
 /// Classifies the history. That leaves regular out, so a case that asks about it names all models.
 Judgement classified(std::string path, const History& history, const KeptRun& of) {
   Question question{.options = options_to_explain(of), .measure_staleness = true, .counting = Counting::all_briefly};
+  question.replica_events = [&](const Judgement& judgement) {
+    return replica_events_in_file(trace_beside((of.site.folder / judgement.path).string()), history);
+  };
   if (of.one.expect.asks_about(&kRegular) && not_applicable(history, kRegular).empty()) {
     for (const std::span<const Model* const> table : {operation_models(), asynchronous_models()}) {
       for (const Model* model : table) {
