@@ -522,11 +522,14 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
 
 def anomalies(history: History, models: Union[str, List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
               format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
-              staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False) -> List[Dict[str, Any]]:
+              staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False,
+              trace: Union[str, "os.PathLike[str]", None] = None) -> List[Dict[str, Any]]:
     """Returns one row for each anomalous read and violated model, as `clio check --anomalies` does. The arguments are those of check().
 
         frame = pandas.DataFrame(clio.anomalies("history.rec", "linearizable"))
         frame.groupby(["node", "cause"]).size()
+
+    trace -- a trace of the included store, as evidence for the causes; by default, Clio looks for one beside the history
 
     Requires the program `clio`. If a limit has stopped the list of a model, `exact` is False in its rows. Raises Error if that leaves no row
     for a violated model, or if a model that you named is undecided: an empty list would look like a pass.
@@ -536,7 +539,7 @@ def anomalies(history: History, models: Union[str, List[str], Tuple[str, ...], N
     source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order)
     with tempfile.TemporaryDirectory() as folder:
         path = os.path.join(folder, "anomalies.jsonl")
-        judged = _judged_by_program(source, ",".join(names), columns, timeout, memory, path)
+        judged = _judged_by_program(source, ",".join(names), columns, timeout, memory, {"--anomalies": path, "--trace": None if trace is None else os.fsdecode(trace)})
         _raise_error_in(judged, source)
         for result in judged["results"]:
             if result["verdict"] == "unknown" and names:
@@ -827,9 +830,9 @@ def _run_check(arguments: List[bytes], stdin: bytes) -> Tuple[int, bytes, bytes]
 
 
 def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str, str]], timeout: Optional[float], memory: Optional[int],
-                       anomalies_path: str = "") -> Dict[str, Any]:
+                       more_options: Optional[Dict[str, Optional[str]]] = None) -> Dict[str, Any]:
     options = {"--model": models, "--object": source.object, "--format": source.format, "--columns": columns and json.dumps(columns), "--timeout": timeout, "--memory": memory,
-               "--staleness": source.staleness, "--settled-after": source.settled_after, "--anomalies": anomalies_path}
+               "--staleness": source.staleness, "--settled-after": source.settled_after, **(more_options or {})}
     arguments = ["--json", *(f"{option}={value}" for option, value in options.items() if value)]
     arguments += ["--version-order"] if source.version_order else []
     arguments += ["--allow-untested"] if source.allow_untested else []

@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::uint64_t kQuickOperations = 1'500'000, kBriefOperations = 4'000'000;
 constexpr std::uint64_t kChecksOfWholeMin = 4;  // a list seldom needs fewer
-constexpr std::chrono::seconds kQuickTime{1}, kBriefTime{3};
+constexpr std::chrono::seconds kQuickTime{1}, kBriefTime{3}, kTimeOfUnnamedModel{10};
 
 std::vector<const Verdict*> counted_verdicts(const Judgement& judgement, Counting counting) {
   const std::vector<TellingViolation> explained =
@@ -34,6 +34,27 @@ std::vector<const Verdict*> counted_verdicts(const Judgement& judgement, Countin
   return verdicts;
 }
 
+/// The counterexamples of these models can span much of the history.
+bool is_slow_to_list(const Model& model) { return model.agreed_by == Agreement::everyone && model.scope == Scope::all_keys; }
+
+/// `models` is the number of lists. Those of linearizability are the cheapest, and the most wanted.
+std::uint64_t operations_for(const Model& model, Counting counting, std::size_t models) {
+  if (counting == Counting::explained_if_quick) return model == kLinearizable ? kQuickOperations : kQuickOperations / models;
+  return counting == Counting::all_briefly ? kBriefOperations : std::numeric_limits<std::uint64_t>::max();
+}
+
+Limits limits_of_list(Limits limits, const BaseRelations& relations, Counting counting) {
+  if (counting == Counting::all) {
+    const auto operations = static_cast<std::int64_t>(relations.participant_count());
+    if (!limits.time && limits.search_time) limits.time = kTimeOfUnnamedModel + kTimeOfUnnamedModel * operations / 1'000'000;
+    return limits;
+  }
+  const std::chrono::nanoseconds time = counting == Counting::explained_if_quick ? kQuickTime : kBriefTime;
+  limits.time = std::min(time, limits.time.value_or(time));
+  limits.search_steps = short_turn(relations.participant_count());
+  return limits;
+}
+
 template <class Id>
 std::vector<std::pair<Id, std::size_t>> largest_first(const std::map<Id, std::size_t>& counts) {
   std::vector<std::pair<Id, std::size_t>> sorted(counts.begin(), counts.end());
@@ -45,29 +66,25 @@ std::vector<std::pair<Id, std::size_t>> largest_first(const std::map<Id, std::si
 
 std::vector<ModelAnomalies> anomalies_of(const Judgement& judgement, const BaseRelations& relations, CheckOptions options,
                                          Counting counting, const ReplicaEvents* events) {
-  const std::vector<const Verdict*> verdicts =
-      counting == Counting::none ? std::vector<const Verdict*>() : counted_verdicts(judgement, counting);
+  std::vector<const Verdict*> verdicts = counting == Counting::none ? std::vector<const Verdict*>() : counted_verdicts(judgement, counting);
   if (verdicts.empty()) return {};
-  Limits& limits = options.limits;
-  if (!limits.time) limits.time = limits.search_time;
-  std::uint64_t operations_max = std::numeric_limits<std::uint64_t>::max();
-  if (counting != Counting::all) {
-    const bool is_quick = counting == Counting::explained_if_quick;
-    const std::chrono::nanoseconds time = is_quick ? kQuickTime : kBriefTime;
-    operations_max = is_quick ? kQuickOperations / verdicts.size() : kBriefOperations;
-    limits.time = std::min(time, limits.time.value_or(time));
-    limits.search_steps = short_turn(relations.participant_count());
-  }
-  const bool can_finish = relations.history().size() <= operations_max / kChecksOfWholeMin;
-  std::optional<Causes> causes;
   std::vector<ModelAnomalies> all;
+  all.reserve(verdicts.size());
   for (const Verdict* verdict : verdicts) {
-    ModelAnomalies& found = all.emplace_back();
-    found.list = {.model = verdict->model, .extent = AnomalyList::Extent::first_reads, .operations = {}};
-    if (can_finish) found.list = list_anomalies(relations, *verdict, options, operations_max);
-    for (const AnomalousOperation& one : found.list.operations) {
-      if (!causes) causes.emplace(relations, events);
-      found.causes.push_back(causes->of(one.op, *verdict->model, one.counterexample));
+    all.push_back({.list = {.model = verdict->model, .extent = AnomalyList::Extent::first_reads, .operations = {}}, .causes = {}});
+  }
+  options.limits = limits_of_list(options.limits, relations, counting);
+  std::optional<Causes> causes;
+  for (const bool of_slow_models : {false, true}) {  // an interrupt then leaves the quick lists
+    for (std::size_t i = 0; i < verdicts.size(); ++i) {
+      const Model& model = *verdicts[i]->model;
+      const std::uint64_t operations_max = operations_for(model, counting, verdicts.size());
+      if (is_slow_to_list(model) != of_slow_models || relations.history().size() > operations_max / kChecksOfWholeMin) continue;
+      all[i].list = list_anomalies(relations, *verdicts[i], options, operations_max);
+      for (const AnomalousOperation& one : all[i].list.operations) {
+        if (!causes) causes.emplace(relations, events);
+        all[i].causes.push_back(causes->of(one.op, model, one.counterexample));
+      }
     }
   }
   return all;

@@ -2,7 +2,9 @@
 
 #include "src/analysis/report/anomaly_rows.hpp"
 
+#include <algorithm>
 #include <array>
+#include <cmath>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
@@ -11,6 +13,7 @@
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/objects/small.hpp"
+#include "checker/wording/phrases.hpp"
 #include "src/analysis/report/anomaly_summary.hpp"
 #include "src/analysis/report/json.hpp"
 #include "src/support/text/joined.hpp"
@@ -35,6 +38,7 @@ constexpr auto kRowColumns = std::to_array<std::string_view>({"model",
                                                               "value",
                                                               "call",
                                                               "return",
+                                                              "elapsed_seconds",
                                                               "missed_line",
                                                               "missed_operation",
                                                               "missed_value",
@@ -44,11 +48,12 @@ constexpr auto kRowColumns = std::to_array<std::string_view>({"model",
                                                               "conflicting_operations"});
 using RowCells = std::array<RowJson, kRowColumns.size()>;
 
-/// A spreadsheet runs a cell that begins with one of these characters as a formula, even in quotes.
+/// A spreadsheet runs a cell that begins with one of these characters as a formula, even in quotes. An apostrophe is escaped too,
+/// so that the text can be restored.
 std::string quoted_for_csv(std::string_view text) {
   const std::size_t first = text.find_first_not_of(' ');
   const bool is_like_formula =
-      first != std::string_view::npos && std::string_view("=+-@\t\r\n").find(text[first]) != std::string_view::npos;
+      first != std::string_view::npos && std::string_view("'=+-@\t\r\n").find(text[first]) != std::string_view::npos;
   std::string cell = is_like_formula ? "\"'" : "\"";
   for (const char c : text) cell.append(c == '"' ? 2 : 1, c);
   return cell + '"';
@@ -88,6 +93,7 @@ class RowMaker {
             history_.kind(op) == Kind::contains ? RowJson(history_.success(op)) : value(op),
             history_.timed() ? time(history_.call(op)) : RowJson(),
             history_.timed() ? time(history_.response(op)) : RowJson(),
+            elapsed_seconds(op),
             missed == kNoOp ? RowJson() : line(missed),
             missed == kNoOp ? RowJson() : id(missed),
             missed == kNoOp ? RowJson() : value(missed),
@@ -108,6 +114,15 @@ class RowMaker {
   [[nodiscard]] RowJson time(Time moment) const {
     return moment == kNever || !history_.header().order_for_times.empty() ? RowJson() : time_as_in_file(history_, moment);
   }
+  [[nodiscard]] RowJson elapsed_seconds(OpId op) const {
+    const std::optional<int> exponent = history_.header().time_unit.exponent;
+    if (!exponent || !history_.timed() || time(history_.call(op)).is_null()) return nullptr;
+    return static_cast<double>(WideSum{history_.call(op)} - first_call_) / std::pow(10.0, -*exponent);
+  }
+  [[nodiscard]] Time first_call() const {
+    const std::span<const Time> calls = history_.columns().call.all();
+    return calls.empty() ? 0 : *std::min_element(calls.begin(), calls.end());
+  }
   [[nodiscard]] RowJson unit_of_file() const {
     const TimeUnit& unit = history_.header().time_unit;
     if (!unit.exponent) return nullptr;
@@ -119,6 +134,7 @@ class RowMaker {
   const History& history_;
   const FilePlaces& places_;
   RowJson time_unit_ = unit_of_file();
+  Time first_call_ = first_call();
 };
 
 }  // namespace

@@ -40,7 +40,7 @@ std::string amount_text(const History& history, const AnomalyList& list) {
       return count + " of " + with_commas(list.reads) + (list.reads == 1 ? " read (" : " reads (") +
              percentage(list.operations.size(), list.reads) + ")";
     case AnomalyList::Extent::first_reads:
-      if (list.operations.empty()) return "at least 1 read; a limit was reached before it was found";
+      if (list.operations.empty()) return "at least 1 read; the list was stopped before it was found";
       return "at least " + count + " of " + with_commas(list.reads) + " reads (the first " + with_commas(list.decided_reads) +
              " were decided)";
     case AnomalyList::Extent::disjoint:
@@ -75,10 +75,15 @@ std::string period_text(const History& history, const AnomalyList& list) {
 
 std::string causes_text(const AnomalyCounts& counts) {
   std::vector<std::string> known;
+  std::string unknown;
   for (const auto& [code, count] : counts.by_cause) {
-    if (code != CauseCode::unknown) known.push_back(with_commas(count) + " " + std::string(in_words(code)));
+    if (code == CauseCode::unknown) {
+      unknown = ", " + with_commas(count) + " of unknown cause";
+    } else {
+      known.push_back(with_commas(count) + " " + std::string(in_words(code)));
+    }
   }
-  return known.empty() ? "" : "; " + joined(known, ", ");
+  return known.empty() ? "" : "; " + joined(known, ", ") + unknown;
 }
 
 }  // namespace

@@ -290,6 +290,8 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
     const std::string count = is_told || !is_wanted ? "" : anomalous_text(judgement, model, options);
     if (!count.empty()) other_counts += wrapped("anomalous under " + std::string(model.id) + ": " + count, options.width, "    ").substr(2) + "\n";
   }
+  const auto is_stopped = [](const ModelAnomalies& found) { return found.list.is_stopped(); };
+  if (options.lists_anomalies && std::any_of(judgement.anomalies.begin(), judgement.anomalies.end(), is_stopped)) other_counts += "  For a longer list, select its model with -m, and raise or omit --timeout.\n";
   text += apart(other_counts);
   text += (violations.empty() ? warnings.others : apart(warnings.others)) + apart(table);
   if (options.witness) {

@@ -52,7 +52,7 @@ TEST_F(AnomaliesOption, WritesARowForEachReadAndModel) {
   ASSERT_EQ(rows.size(), 3U);
   const auto expected = nlohmann::json::parse(R"({"model":"linearizable","anomaly":"stale-read","exact":true,"line":4,"operation":2,
       "process":"b\"o,b","node":"n1","op":"read","key":"=x","value":1,"call":8,"return":9,"time_unit":"ms","missed_line":3,
-      "missed_value":2,"missed_age":5,"conflicting_lines":[]})");
+      "missed_value":2,"missed_age":5,"elapsed_seconds":0.008,"conflicting_lines":[]})");
   for (const auto& [name, value] : expected.items()) EXPECT_EQ(rows[0].at(name), value) << name;
   EXPECT_EQ(rows[1].at("line"), 7);
   EXPECT_EQ(rows[1].at("conflicting_lines"), nlohmann::json::array({6}));

@@ -201,11 +201,17 @@ std::string StoreTruth::cause(std::size_t read, std::size_t write, std::span<con
   }
   const auto wiped = wiped_.find({served.node, write});
   const bool is_wiped = wiped != wiped_.end() && wiped->second.front() < served.event;
-  if (is_lost(write, served.event)) return is_wiped ? "failover and restart" : "failover";
-  if (is_wiped) return "restart";
-  if (const std::string in_session = cause_in_session(read, write, related); !in_session.empty()) return in_session;
+  if (is_wiped) return is_lost(write, served.event) ? "failover and restart" : "restart";
   const auto got = got_.find({served.node, write});
-  return got != got_.end() && got->second.front() > served.event ? "lag" : "other";
+  const bool lags = got != got_.end() && got->second.front() > served.event;
+  const std::string in_session = cause_in_session(read, write, related);
+  const std::string cause = !in_session.empty() ? in_session : lags ? "lag" : "other";
+  if (!is_lost(write, served.event)) return cause;
+  // The node may have got the write after the read, and before the failover that lost it.
+  const auto loses_it_later = [&](const Moment& takeover) {
+    return takeover.event > got->second.front() && !takeover.writes.contains(write);
+  };
+  return lags && std::any_of(takeovers_.begin(), takeovers_.end(), loses_it_later) ? "failover and " + cause : "failover";
 }
 
 }  // namespace clio::test

@@ -24,7 +24,7 @@ constexpr std::uint64_t kRetryMibMin = 256;
 /// The new values of --timeout and --memory, for those that are worth raising.
 std::map<std::string, std::string> higher_limits(const OpenModels& open) {
   std::map<std::string, std::string> limits;
-  if (open.seconds) limits["--timeout"] = decimals(std::ceil(std::max(*open.seconds * kTimeFactor, kRetrySecondsMin)), 0);
+  if (open.seconds) limits["--timeout"] = decimals(std::max(std::round(*open.seconds) * kTimeFactor, kRetrySecondsMin), 0);
   if (!open.mib) return limits;
   std::uint64_t mib = std::max(*open.mib * kMemoryFactor, kRetryMibMin);
   if (const std::uint64_t ceiling = process_memory().ceiling >> 20; ceiling != 0) mib = std::min(mib, ceiling);
