@@ -75,7 +75,7 @@ class Decisions {
     for (const Stage stage : kStages) {
       if (std::all_of(rows_.begin(), rows_.end(), [](const Row& row) { return row.closed; })) break;
       run(stage);
-      if (shared_ && !is_shared(stage)) shared_.emplace(relations_.participant_count());  // the searches get all of the time
+      if (shared_ && stage == Stage::fast) shared_->begin_searches();
     }
     for (Row& row : rows_) {  // sequential, if it was left to cache
       if (row.closed) continue;
@@ -174,7 +174,10 @@ class Decisions {
     return finding;
   }
 
-  [[nodiscard]] bool is_shared(Stage stage) const { return shared_ && stage != Stage::fast; }
+  /// With a version order and repeated values, even the first stage makes several slow passes for each model.
+  [[nodiscard]] bool is_shared(Stage stage) const {
+    return shared_ && (stage != Stage::fast || (history_.header().version_order && !relations_.all_distinct()));
+  }
 
   /// Only this model is unknown if memory runs out. Any thread may call it.
   [[nodiscard]] Finding attempt(const Model& model, Stage stage, Budget& budget) try {

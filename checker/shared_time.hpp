@@ -19,7 +19,9 @@ class SharedTime {
   explicit SharedTime(std::size_t operations)
       : total_(std::chrono::seconds(3) + std::chrono::microseconds(2) * static_cast<std::int64_t>(operations)) {}
 
-  [[nodiscard]] Duration left() const { return std::max<Duration>(total_ - used(), {}); }
+  [[nodiscard]] Duration left() const { return std::max<Duration>(total_ + extension_ - used(), {}); }
+  /// The first stage may have used up the time. The searches still get a fifth of it.
+  void begin_searches() { extension_ = std::max<Duration>(used() - total_ + total_ / 5, {}); }
   /// A search leaves half of the time to the other open models, because it may never end.
   [[nodiscard]] Duration for_search(std::size_t open_models) const { return open_models > 1 ? left() / 2 : left(); }
   /// A violation is always explained, though perhaps with a larger counterexample.
@@ -34,7 +36,7 @@ class SharedTime {
     return std::min<Duration>(running, Budget::Clock::now() - start_);
   }
 
-  Duration total_;
+  Duration total_, extension_{};
   Budget::Clock::time_point start_ = Budget::Clock::now();
   std::clock_t running_at_start_ = std::clock();
 };

@@ -149,7 +149,8 @@ ReplicaState Causes::state_by_history(const MissedUpdate& missed) const {
   if (crashes_meanwhile(history_.node(update))) return {};  // the update may be lost
   if (reached != kNoOp) {
     const bool is_contradicted = in_real_time_order(history_, reached, sightings_.last_repetition_of(read));
-    return log_.includes(reached, update) && !is_contradicted ? ReplicaState{Is::catching_up, reached} : ReplicaState();
+    const bool may_be_lost = has_crashed(crashes_, history_.node(update), history_.call(update), history_.response(reached));
+    return log_.includes(reached, update) && !is_contradicted && !may_be_lost ? ReplicaState{Is::catching_up, reached} : ReplicaState();
   }
 
   // A dependency needs no later response: the node showed one write, and then a state from before the other.
@@ -188,7 +189,9 @@ ReplicaState Causes::state_by_trace(const MissedUpdate& missed) const {
     return {has_restarted ? Is::restarted : Is::unknown};
   }
   if (later != nullptr) return {.is = Is::catching_up, .answered = answered, .applied = later->from};
-  return {Is::behind};
+  // The node never got the write. A later failover or crash may be why, even if the trace does not show the loss.
+  const Time written = events_->holdings[index(update)].front().from;
+  return {events_->last_takeover > written || has_crashed(events_->crashes, node, written, answered) ? Is::unknown : Is::behind};
 }
 
 std::vector<OpId> Causes::lost_in_failovers() const {

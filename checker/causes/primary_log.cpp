@@ -4,6 +4,7 @@
 // Stores with several writers also reuse numbers, so the history must first show a single primary:
 // - The versions of a primary's writes differ, and rise with real time.
 // - Epochs mark each change of the primary. Without epochs, changes are rare and several clients follow them.
+// - No new primary goes back to the first position. That suggests a counter for each key or epoch, or timestamps in whole seconds.
 // - No new primary returns a write that this reasoning calls lost.
 //
 // Tested by tests/checker/evidence/cause_test.cpp and tests/testing/causes/true_causes_test.cpp.
@@ -36,7 +37,9 @@ PrimaryLog::PrimaryLog(const History& history, const Sightings& sightings) : his
   };
   const bool has_one_primary = find_reigns(writes) && (reigns_.size() <= 1 || versions_per_epoch_ != 0 || clients_follow_primary(writes));
   if (has_one_primary) compare_reigns();
-  if (!has_one_primary || std::any_of(writes.begin(), writes.end(), is_refuted)) reigns_.clear();
+  const bool counts_afresh =
+      has_one_primary && reigns_.size() > 1 && position(reigns_.front().lowest_later) <= position(reigns_.front().lowest);
+  if (!has_one_primary || counts_afresh || std::any_of(writes.begin(), writes.end(), is_refuted)) reigns_.clear();
 }
 
 std::int64_t PrimaryLog::epoch(OpId write) const { return versions_per_epoch_ == 0 ? 0 : version(write) / versions_per_epoch_; }

@@ -272,15 +272,15 @@ class Search {
     blamed_.erase(found);
   }
 
-  /// Lists the core unless it shares an operation with a listed one. Either way, later checks cannot find it again.
+  /// Lists the core unless it shares a transaction with a listed one. Either way, later checks cannot find it again.
   void take_disjoint(std::vector<OpId> core) {
     const std::optional<Counterexample> explained = checks_.explained(core);
     const bool is_part =
         explained && std::all_of(explained->operations.begin(), explained->operations.end(), [&](OpId op) { return is_kept_[index(op)]; });
     if (is_part) core = explained->operations;
     is_listed_.resize(history_.size());
-    if (std::none_of(core.begin(), core.end(), [&](OpId op) { return is_listed_[index(op)]; })) {
-      for (const OpId op : core) is_listed_[index(op)] = true;
+    if (std::none_of(core.begin(), core.end(), [&](OpId op) { return is_listed_[index(history_.transaction(op))]; })) {
+      for (const OpId op : core) is_listed_[index(history_.transaction(op))] = true;
       const bool has_suspect = is_part && std::binary_search(core.begin(), core.end(), explained->blamed);
       const OpId blamed = has_suspect ? explained->blamed : latest_of(core);
       blamed_[windows_.rank(blamed)] = {blamed, core};
@@ -322,7 +322,7 @@ class Search {
   std::vector<bool> is_kept_;                         // by operation
   std::map<std::size_t, AnomalousOperation> blamed_;  // by rank
   std::multimap<OpId, OpId> conflicts_;               // from a read to the blamed reads whose counterexamples had it
-  std::vector<bool> is_listed_;                       // by operation, for Extent::disjoint: in a counterexample of the list
+  std::vector<bool> is_listed_;                       // by transaction, for Extent::disjoint: in a counterexample of the list
 };
 
 }  // namespace

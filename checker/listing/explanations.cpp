@@ -9,6 +9,7 @@
 #include "checker/listing/anomalous_reads.hpp"
 #include "checker/listing/part_checks.hpp"
 #include "checker/listing/settled_versions.hpp"
+#include "checker/minimise/explaining_time.hpp"
 #include "checker/objects/small.hpp"
 
 namespace clio {
@@ -55,7 +56,9 @@ std::vector<std::optional<Counterexample>> explain_anomalies(const BaseRelations
 std::vector<std::optional<Anomaly>> anomaly_names(const BaseRelations& relations, const AnomalyList& list, const CheckOptions& options) {
   const listing::SettledVersions settled(relations, *list.model);
   const listing::Windows windows(settled.relations(), *list.model);
-  listing::PartChecks checks(settled.relations().history(), *list.model, windows, options, kAnyNumberOfOperations);
+  CheckOptions briefly = options;
+  briefly.limits.explain_time = ExplainingTime::kStepMin;
+  listing::PartChecks checks(settled.relations().history(), *list.model, windows, briefly, kAnyNumberOfOperations);
   std::map<std::vector<int>, Anomaly> of_shape;
   std::vector<std::optional<Anomaly>> names;
   for (const AnomalousOperation& one : list.operations) {

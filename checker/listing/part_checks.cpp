@@ -156,10 +156,12 @@ std::vector<OpId> PartChecks::with_fewest_reads(std::vector<OpId> core) {
 
 std::optional<Anomaly> PartChecks::anomaly_of(std::vector<OpId> core) {
   if (has_plain_engine_) {
+    constexpr std::uint64_t kStepsMax = 5'000;  // with repeated values, a core that is not minimal has very many cases
     const SubHistory copy = bare_part(history_, core);
-    Budget budget(options_for(core.size()).limits);
+    Budget all(options_for(core.size()).limits);
+    Budget budget(all, kStepsMax);
     const std::optional<Story> story = story_of_versions(copy.history, model_, all_operations(copy.history), decide_by_schedule, budget);
-    if (story && story->anomaly != Anomaly::thin_air_read) return story->anomaly;
+    if (story && !budget.spent_now() && story->anomaly != Anomaly::thin_air_read) return story->anomaly;
   }
   const std::optional<Counterexample> found = explained(std::move(core));
   return found ? std::optional(found->anomaly) : std::nullopt;

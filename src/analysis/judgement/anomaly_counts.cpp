@@ -1,5 +1,4 @@
-// The brief limits count operations, so that the output does not depend on the machine. Their time limit is only a safeguard for objects
-// whose checks are slow.
+// The brief limits count operations, so that the output seldom depends on the machine. A time limit ends the lists whose checks are slow.
 //
 // Tested by tests/apps/cli/anomalies_test.cpp.
 
@@ -18,9 +17,10 @@
 namespace clio {
 namespace {
 
-constexpr std::uint64_t kQuickOperations = 1'500'000, kBriefOperations = 4'000'000;
-constexpr std::uint64_t kChecksOfWholeMin = 4;  // a list seldom needs fewer
-constexpr std::chrono::seconds kQuickTime{1}, kBriefTime{3}, kTimeOfUnnamedModel{10};
+constexpr std::uint64_t kQuickOperations = 400'000, kBriefOperations = 4'000'000;
+constexpr std::uint64_t kChecksOfWholeMin = 4;                          // a list seldom needs fewer
+constexpr std::chrono::milliseconds kQuickTime{250}, kBriefTime{3000};  // for all models together
+constexpr std::chrono::seconds kTimeOfUnnamedModel{10};
 
 std::vector<const Verdict*> counted_verdicts(const Judgement& judgement, Counting counting) {
   const std::vector<TellingViolation> explained =
@@ -39,17 +39,18 @@ bool is_slow_to_list(const Model& model) { return model.agreed_by == Agreement::
 
 /// `models` is the number of lists. Those of linearizability are the cheapest, and the most wanted.
 std::uint64_t operations_for(const Model& model, Counting counting, std::size_t models) {
-  if (counting == Counting::explained_if_quick) return model == kLinearizable ? kQuickOperations : kQuickOperations / models;
+  if (counting == Counting::explained_if_quick) return model == kLinearizable ? 4 * kQuickOperations : kQuickOperations / models;
   return counting == Counting::all_briefly ? kBriefOperations : std::numeric_limits<std::uint64_t>::max();
 }
 
-Limits limits_of_list(Limits limits, const BaseRelations& relations, Counting counting) {
+/// The earlier lists have taken `used`.
+Limits limits_of_list(Limits limits, const BaseRelations& relations, Counting counting, std::chrono::nanoseconds used) {
   if (counting == Counting::all) {
     const auto operations = static_cast<std::int64_t>(relations.participant_count());
     if (!limits.time && limits.search_time) limits.time = kTimeOfUnnamedModel + kTimeOfUnnamedModel * operations / 1'000'000;
     return limits;
   }
-  const std::chrono::nanoseconds time = counting == Counting::explained_if_quick ? kQuickTime : kBriefTime;
+  const std::chrono::nanoseconds time = counting == Counting::explained_if_quick ? kQuickTime - used : (kBriefTime - used) / 2;
   limits.time = std::min(time, limits.time.value_or(time));
   limits.search_steps = short_turn(relations.participant_count());
   return limits;
@@ -73,13 +74,16 @@ std::vector<ModelAnomalies> anomalies_of(const Judgement& judgement, const BaseR
   for (const Verdict* verdict : verdicts) {
     all.push_back({.list = {.model = verdict->model, .extent = AnomalyList::Extent::first_reads, .operations = {}}, .causes = {}});
   }
-  options.limits = limits_of_list(options.limits, relations, counting);
+  const Limits of_check = options.limits;
+  const Budget::Clock::time_point start = Budget::Clock::now();
   std::optional<Causes> causes;
   for (const bool of_slow_models : {false, true}) {  // an interrupt then leaves the quick lists
     for (std::size_t i = 0; i < verdicts.size(); ++i) {
       const Model& model = *verdicts[i]->model;
       const std::uint64_t operations_max = operations_for(model, counting, verdicts.size());
       if (is_slow_to_list(model) != of_slow_models || relations.history().size() > operations_max / kChecksOfWholeMin) continue;
+      options.limits = limits_of_list(of_check, relations, counting, Budget::Clock::now() - start);
+      if (options.limits.time && options.limits.time->count() <= 0) continue;
       all[i].list = list_anomalies(relations, *verdicts[i], options, operations_max);
       for (const AnomalousOperation& one : all[i].list.operations) {
         if (!causes) causes.emplace(relations, events);

@@ -18,7 +18,7 @@ struct ReplicaEvents;
 enum class Counting : std::uint8_t {
   none,
   explained_if_quick,  ///< the models that a report explains; together they add a fraction of a second
-  all_briefly,         ///< every model, for about a second each
+  all_briefly,         ///< every model; together they add at most a few seconds
   all,                 ///< every model, within the limits of the check
 };
 

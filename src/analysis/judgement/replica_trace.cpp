@@ -103,7 +103,7 @@ class ReplicaReplay {
     if (primary_ == node) return;
     old_primary_ = primary_.value_or(node);
     primary_ = node;
-    took_over_at_ = event.at;
+    events_.last_takeover = took_over_at_ = event.at;
   }
 
   void take_answer(const TraceEvent& event, Token token) {

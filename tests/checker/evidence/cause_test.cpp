@@ -116,5 +116,23 @@ TEST(Causes, DoNotExplainAValueThatNobodyWrote) {
   EXPECT_EQ(Causes(history).of(id_at<OpId>(1), kLinearizable, std::vector{id_at<OpId>(0), id_at<OpId>(1)}).code, CauseCode::unknown);
 }
 
+TEST(Causes, NameNoFailoverIfTheVersionsStartAgain) {
+  const std::vector<Served> whole_seconds{{0, "write", "x", "1", "n0", 1'790'000'001'000'000'000}, {1, "read", "x", "null", "n2"},
+                                          {2, "write", "y", "2", "n1", 1'790'000'003'000'000'000}};
+  EXPECT_EQ(stated_cause(whole_seconds), "unknown");
+  std::vector<Served> leader_for_each_key;
+  for (int i = 0; i < 16; ++i) leader_for_each_key.push_back({i % 2, "write", i < 8 ? "x" : "y", std::to_string(i), i < 8 ? "n0" : "n1", i % 8 + 1});
+  const History history = served_in_turn(leader_for_each_key);
+  EXPECT_TRUE(Causes(history).lost_in_failovers().empty());
+}
+
+TEST(Causes, NameNoLagIfTheWriterCrashedBeforeTheReplicaCaughtUp) {
+  const std::vector<Served> operations{
+      {0, "write", "x", "1", "n0", 1}, {1, "read", "x", "null", "n1", 0}, {0, "write", "y", "2", "n0", 7}, {1, "read", "y", "2", "n1", 7},
+      {0, "write", "y", "3", "n0", 8}};
+  EXPECT_TRUE(stated_cause(operations).starts_with("lag: "));
+  EXPECT_EQ(stated_cause(operations, kLinearizable, R"({"annotation":"crash of n0","begin":26,"end":27,"node":"n0"})" "\n"), "unknown");
+}
+
 }  // namespace
 }  // namespace clio::test
