@@ -150,7 +150,9 @@ History with_versions_of_late_reads(const History& history) {
 }
 
 CheckOptions NoOpCheck::options_of_recheck() const {
-  return {.limits = options_.limits, .explain = options_.explain, .keep_witnesses = false, .future_reads = options_.future_reads};
+  Limits limits = options_.limits;
+  if (shared_) limits.time = shared_->left() / 4;
+  return {.limits = limits, .explain = options_.explain, .keep_witnesses = false, .future_reads = options_.future_reads};
 }
 
 bool NoOpCheck::is_only_one_with_version(OpId update) const { return of_update(history_, update) && !shares_version_[index(update)]; }
@@ -270,8 +272,13 @@ void NoOpCheck::settle_pass(Verdict& pass) {
 void NoOpCheck::settle(Verdict& verdict) {
   if (!history_.header().version_order) return;
   const bool is_strongest = *verdict.model == kLinearizable || *verdict.model == kStrictSerializable;
-  if (verdict.counterexample) return settle_violation(verdict);
-  if (verdict.answer == Answer::satisfied && !is_strongest) settle_pass(verdict);
+  if (verdict.counterexample) {
+    settle_violation(verdict);
+  } else if (verdict.answer == Answer::satisfied && !is_strongest) {
+    settle_pass(verdict);
+  }
+  const bool hurries = options_.hurries_after_violation && !options_.limits.time;
+  if (hurries && !shared_ && verdict.answer == Answer::violated) shared_.emplace(history_.size());
 }
 
 }  // namespace clio::versions

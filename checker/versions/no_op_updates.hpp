@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "checker/check_options.hpp"
+#include "checker/shared_time.hpp"
 
 namespace clio::versions {
 
@@ -47,6 +48,7 @@ class NoOpCheck {
   std::vector<bool> repeats_value_;   // updates_that_repeat_a_value()
   std::vector<bool> may_restart_;     // keys_that_may_restart()
   std::optional<bool> needs_late_versions_;
+  std::optional<SharedTime> shared_;  // of all rechecks after the first certain violation
   std::vector<Verdict> rechecked_;
 };
 
