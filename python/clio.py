@@ -864,6 +864,9 @@ def _operations(source: _Source, ids: List[int]) -> List[Dict[str, Any]]:
         for line in lines:
             if count > max(ids) and not in_flight:
                 break
+            if source.format == "native" and count not in found and line.startswith(b'{"process":') and b'"txn"' not in line:
+                count += 1  # parsing every line would take longer than the check
+                continue
             try:
                 entry = json.loads(line) if line.strip() else {}
             except ValueError:  # the torn end of a recording, or another format

@@ -111,3 +111,8 @@ mutant(NAME an_old_failed_write_is_blamed TESTS clio_evidence_tests FILE checker
 mutant(NAME a_write_that_is_seen_later_is_lost TESTS clio_evidence_tests FILE checker/diagnose/suspect.cpp
   FIND "if (!missed.empty() && around.fit_without(write))" REPLACE "if (!missed.empty())"
   CAUGHT_BY "LikeliestStory.IsALostWriteIfNoSingleWrongAnswerExplainsTheReads")
+
+# The list of anomalous reads.
+mutant(NAME blamed_reads_are_never_released TESTS clio_oracle_tests FILE checker/listing/anomalous_reads.cpp
+  FIND "if (found == blamed_.end()) return;" REPLACE "if (found == blamed_.end() || read != conflicting) return;"
+  CAUGHT_BY "AnomalousReads.DoNotDependOnTheWindows")
