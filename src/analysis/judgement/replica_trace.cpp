@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "base/files/input_text.hpp"
-#include "src/analysis/report/html/trace_event.hpp"
+#include "src/analysis/judgement/trace_event.hpp"
 
 namespace clio {
 namespace {
@@ -108,13 +108,13 @@ class ReplicaReplay {
 
   void take_answer(const TraceEvent& event, Token token) {
     const OpId op = operation_of(token);
-    const auto asked = first_asked_.find({token, *event.node});
-    if (op == kNoOp || asked == first_asked_.end() || history_.node(op) == kNoNode || event.at > history_.response(op)) return;
+    if (op == kNoOp || history_.node(op) == kNoNode || event.at > history_.response(op)) return;
     const Value value = history_.value_at(history_.value(op));
     const bool has_result = history_.kind(op) == Kind::read && value.as_int() != nullptr;
     if (!event.text.starts_with(has_result ? "ok " + std::to_string(*value.as_int()) + " " : "ok ")) return;
+    const auto asked = first_asked_.find({token, *event.node});  // a script may pass a request on to the node that responds
     if (history_.node_name(history_.node(op)) == Value(name(*event.node)))
-      events_.services[index(op)] = {*event.node, asked->second, event.at};
+      events_.services[index(op)] = {*event.node, asked != first_asked_.end() ? asked->second : history_.call(op), event.at};
   }
 
   void apply(std::uint64_t node, Token token, const TraceEvent& event) {

@@ -12,7 +12,9 @@
 
 #include "base/json/configuration_text.hpp"
 #include "base/text/shell_word.hpp"
+#include "checker/explain/cause.hpp"
 #include "checker/support/ordered_work.hpp"
+#include "src/analysis/judgement/replica_trace.hpp"
 #include "src/testing/saved_runs/check_line.hpp"
 #include "src/testing/gate/results/checks.hpp"
 #include "src/testing/gate/results/evidence.hpp"
@@ -20,6 +22,7 @@
 #include "src/testing/gate/investigate.hpp"
 #include "src/support/json/members.hpp"
 #include "src/analysis/report/commit.hpp"
+#include "src/analysis/report/html/trace.hpp"
 #include "src/simulator/run/ending_json.hpp"
 #include "src/support/text/words.hpp"
 
@@ -184,7 +187,9 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
         failure.history = one.runs->traits().judged;
         if (failure.model != nullptr && run.history) {
           failure.history = fs::path(from.history).filename().string();
-          const Verdict verdict = check(*run.history, *failure.model, check_options(one, config, true));
+          Verdict verdict = check(*run.history, *failure.model, check_options(one, config, true));
+          const auto events = one.is(kProtocol) ? replica_events_in_file(trace_beside(from.history), *run.history) : nullptr;
+          if (verdict.counterexample && events) add_cause(*run.history, *failure.model, *verdict.counterexample, events.get());
           if (verdict.counterexample) explain_failure(*run.history, *verdict.counterexample, failure);
         }
         CheckLine line{.history = shell_quoted(from.history.empty() ? (folder / from.folder).string() : from.history), .object = one.runs->reading().object_name, .as_the_subject_wrote = as_the_subject_wrote(from)};

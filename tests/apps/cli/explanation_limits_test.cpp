@@ -78,6 +78,12 @@ Strings blocks_in(const std::string& output) {
   return blocks;
 }
 
+/// The line that counts the anomalous reads is about the whole history, not about the counterexample.
+std::string without_counts(const std::string& block) {
+  static const std::regex kCounts(R"( *anomalous: .*(\n.+)*)");
+  return std::regex_replace(block, kCounts, "");
+}
+
 /// Whether the text has this number in a phrase such as "line 7" or "lines 3, 5-8 and 12".
 bool mentions_line(const std::string& text, std::uint32_t line) {
   static const std::regex kList(R"([Ll]ines? \d+((, | and |-| to )\d+)*)"), kRange(R"((\d+)(?:(?:-| to )(\d+))?)");
@@ -226,7 +232,7 @@ class ExplanationLimits : public testing::Test {
     const Strings blocks = blocks_in(output);
     EXPECT_FALSE(blocks.empty()) << command << ": no violation is explained\n" << output;
     for (const std::string& block : blocks) {
-      (model.empty() ? words_classified_ : words_with_model_).push_back(words_in(block).size());
+      (model.empty() ? words_classified_ : words_with_model_).push_back(words_in(without_counts(block)).size());
       Strings faults = faults_of_layout(block);
       const Strings more = faults_of_block(block, violations, history);
       faults.insert(faults.end(), more.begin(), more.end());

@@ -55,7 +55,7 @@ TEST_F(PlantedChange, IsNamedAsAWeakeningWithTheSmallestRunThatShowsIt) {
   EXPECT_EQ(status, 1) << after;
   const auto says = [&, &text = after](const char* pattern) { return std::regex_search(text, std::regex(pattern)); };
   EXPECT_TRUE(says("primary-backup / mixed / all: linearizable before, [a-z-]+ now \\(seed")) << after;
-  EXPECT_TRUE(says("Asynchronous replication|applied the write of [0-9]+")) << after;
+  EXPECT_TRUE(says("cause: a failover lost the write of [0-9]+")) << after;
   EXPECT_TRUE(says("smallest run: [0-9] operations, [0-9] [a-z]+")) << after;
   EXPECT_TRUE(says("replay: .*record --scenario ")) << after;
 }

@@ -9,7 +9,7 @@
 #include <optional>
 #include <utility>
 
-#include "src/analysis/report/html/trace_event.hpp"
+#include "src/analysis/judgement/trace_event.hpp"
 
 namespace clio {
 namespace {

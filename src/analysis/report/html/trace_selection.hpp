@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "src/analysis/judgement/trace_event.hpp"
 #include "src/analysis/report/html/trace.hpp"
-#include "src/analysis/report/html/trace_event.hpp"
 
 namespace clio {
 

@@ -1,5 +1,5 @@
 // Tested by tests/analysis/report/trace_test.cpp.
-#include "src/analysis/report/html/trace_event.hpp"
+#include "src/analysis/judgement/trace_event.hpp"
 
 #include <charconv>
 
