@@ -28,6 +28,7 @@ nav:
   - Lecture:
       - docs/lecture.md
       - docs/store.md
+      - docs/protocols.md
       - docs/playground.md
       - Open the playground: playground.html
   - Reference:
@@ -85,6 +86,7 @@ nav:
           - docs/formats/saved-run.md
           - docs/formats/server-file.md
           - docs/formats/scenario.md
+          - docs/formats/protocol-script.md
           - docs/formats/maelstrom-scenario.md
           - docs/formats/trace.md
           - docs/formats/report.md

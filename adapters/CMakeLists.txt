@@ -32,7 +32,7 @@ clio_tiered_library(clio_adapters SOURCES ${clio_adapters_sources}
   HOT lint/lint load/lines unwritten_reads edn/lexer events/pairing "json/(fast_json|json_cursor|read_json)" "text/(encoding|line_cursor|utf8)"
       "table/(cells|columns|read_outcome|read_row|read_row_times|read_table|read_values|read_words|reinterpret|times)"
       read_columnar "csv/(csv_rows|read_csv)" elle/transactions "jepsen/(jepsen_history|plain_event)" read_recording
-      "native/(fast_call_line|fast_line|line|native_reader|plain_line)" "plume/(plume_line|read_plume)" "lua_(machine|values)"
+      "native/(fast_call_line|fast_line|line|native_reader|plain_line)" "plume/(plume_line|read_plume)" "lua_(machine|values|variables)"
   # What looks at a file once, or at few lines of it, and formats whose files are small.
   ONCE load/format asked_durations moved_times folder_contents session_files "files/(files|temporary)" "load/(other_files|unrecognised)"
        configuration_text shell_word shipped object_workload native_header recording/torn "jepsen/(advice|nemesis)"

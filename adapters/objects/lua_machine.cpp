@@ -17,6 +17,7 @@
 #include "adapters/objects/lua_interpreter.hpp"
 #include "adapters/objects/lua_large_integer.hpp"
 #include "adapters/objects/lua_library.hpp"
+#include "adapters/objects/lua_sandbox.hpp"
 #include "adapters/objects/lua_text.hpp"
 #include "checker/history/value_bytes.hpp"
 
@@ -44,22 +45,12 @@ void Machine::guarded(std::string_view operation, Body&& body) {
 
 template <class Body>
 void Machine::guarded_again(std::string_view operation, Body&& body) {
-  lua_State* const state = lua_->state();
-  lua_pushcfunction(state, [](lua_State* inside) {
-    (*static_cast<std::remove_reference_t<Body>*>(lua_touserdata(inside, 1)))();
-    return 0;
-  });
-  lua_pushlightuserdata(state, &body);
-  if (lua_pcall(state, 1, 0, 0) != LUA_OK) fail(operation);
+  if (!run_protected(lua_->state(), body)) fail(operation);
 }
 
 void Machine::fail(std::string_view operation) {
-  std::size_t size = 0;
-  const char* const text = lua_type(lua_->state(), -1) == LUA_TSTRING ? lua_tolstring(lua_->state(), -1, &size) : nullptr;
-  std::string message = text == nullptr ? "raised an error that is not a string" : std::string(text, size);
-  lua_settop(lua_->state(), 0);
+  std::string message = take_error(lua_->state());
   choosing_ = false;
-  if (message == "not enough memory") message = "needs more than " + std::to_string(kMemoryMax >> 20) + " MB of memory";
   if (!message.starts_with(file_)) message = file_ + ": " + (operation.empty() ? "" : std::string(operation) + ": ") + message;
   throw UserObjectError(message);
 }
@@ -72,9 +63,11 @@ Machine::Machine(const std::string& file, const std::string& text)
     lua_pushboolean(lua_->state(), 0);  // in the place of the table that will be left
     left_at_ = luaL_ref(lua_->state(), LUA_REGISTRYINDEX);
     if (!rounds) open_large_integers(lua_->state());
-    open_libraries(), run_text(), note_operations();
+    open_libraries();
+    run_script(lua_->state(), file_, text_);
+    note_operations();
     compared.find(lua_->state());
-    freeze();
+    freeze_globals(lua_->state());
   });
   states_.refuse_tables(std::move(compared).found());
   std::sort(operations_.begin(), operations_.end());
@@ -131,19 +124,6 @@ void Machine::open_libraries() {
   lua_pop(state, 1);
 }
 
-/// Leaves the text's function and its globals on the stack.
-void Machine::run_text() {
-  lua_State* const state = lua_->state();
-  if (luaL_loadbufferx(state, text_.data(), text_.size(), lua_pushfstring(state, "@%s", file_.c_str()), "t") != LUA_OK) lua_error(state);
-  lua_remove(state, -2);
-  lua_createtable(state, 0, 16);
-  lua_createtable(state, 0, 1);
-  lua_pushglobaltable(state), lua_setfield(state, -2, "__index");
-  lua_setmetatable(state, -2);
-  lua_pushvalue(state, -1), lua_setupvalue(state, -3, 1);
-  lua_pushvalue(state, -2), lua_call(state, 0, 0);
-}
-
 /// Functions by name, of the text's globals and of its table `operations`.
 void Machine::note_operations() {
   lua_State* const state = lua_->state();
@@ -180,21 +160,6 @@ void Machine::note_operations() {
   lua_rawsetp(state, LUA_REGISTRYINDEX, &kKey);
   has_workload_ = lua_getfield(state, globals, "workload") == LUA_TFUNCTION;
   lua_rawsetp(state, LUA_REGISTRYINDEX, &kWorkload);
-}
-
-/// From now on the text's functions can read globals, but not set them.
-void Machine::freeze() {
-  lua_State* const state = lua_->state();  // the text, its globals
-  lua_createtable(state, 0, 0);
-  lua_createtable(state, 0, 2);
-  lua_pushvalue(state, -3), lua_setfield(state, -2, "__index");
-  lua_pushcfunction(state, [](lua_State* inside) {
-    return luaL_error(inside, "sets the global %s: keep persistent data in the state, and declare other variables as local",
-                      luaL_tolstring(inside, 2, nullptr));
-  });
-  lua_setfield(state, -2, "__newindex");
-  lua_setmetatable(state, -2);
-  lua_setupvalue(state, -3, 1);
 }
 
 int Machine::choose(lua_State* state) {

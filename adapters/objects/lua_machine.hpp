@@ -72,10 +72,8 @@ class Machine final : public UserObject::Server {
 
   static int choose(lua_State* state);
   void open_libraries();
-  void run_text();
   void note_operations();
   void study_operations();
-  void freeze();
   /// Calls body() in protected mode, and converts Lua errors to UserObjectError.
   template <class Body>
   void guarded(std::string_view operation, Body&& body);

@@ -365,7 +365,8 @@ bool same(lua_State* state, int index, const Value& expected) {
 StateText::StateText() = default;
 StateText::~StateText() = default;
 
-void StateText::write(lua_State* state, int index, std::string& out) {
+void StateText::write(lua_State* state, int index, std::string& out, const char* what) {
+  what_ = what;
   begin(false, out);
   write_value(state, lua_absindex(state, index), out, 0);
 }
@@ -419,10 +420,10 @@ bool StateText::stands_here_alone(const void* table) {
   return true;
 }
 
-/// Raises an error. An answer may be so, but then it has no bytes.
+/// Raises an error, whose format `why` begins with the %s of what_. An answer may be so, but then it has no bytes.
 template <class... Words>
 void StateText::refuse(lua_State* state, std::string& out, const char* why, Words... words) {
-  if (!telling_) luaL_error(state, why, words...);
+  if (!telling_) luaL_error(state, why, what_, words...);
   plain_ = false;
   out += 'n';
 }
@@ -431,8 +432,8 @@ void StateText::write_value(lua_State* state, int index, std::string& out, int d
   Plain plain;
   if (read_plain(state, index, plain)) return write_plain(state, plain, out);
   if (lua_istable(state, index)) return write_table(state, index, out, depth);
-  if (lua_islightuserdata(state, index)) return refuse(state, out, "the state contains `blocked`, which may only be returned, not stored");
-  refuse(state, out, "the state contains a %s, which cannot be stored", luaL_typename(state, index));
+  if (lua_islightuserdata(state, index)) return refuse(state, out, "%s contains `blocked`, which may only be returned, not stored");
+  refuse(state, out, "%s contains a %s, which cannot be stored", luaL_typename(state, index));
 }
 
 void StateText::write_plain(lua_State* state, const Plain& plain, std::string& out) {
@@ -449,7 +450,7 @@ void StateText::write_plain(lua_State* state, const Plain& plain, std::string& o
   if (plain.rounded) as_if_read_ = false, lost_marks_ = true;
   if (plain.large) return value_bytes::write(Value(static_cast<std::uint64_t>(plain.integer)), out);
   if (plain.whole) return value_bytes::write_integer(plain.integer, out);
-  if (!std::isfinite(plain.number)) return refuse(state, out, "the state contains a number that is infinite or NaN");
+  if (!std::isfinite(plain.number)) return refuse(state, out, "%s contains a number that is infinite or NaN");
   if (std::abs(plain.number) >= kExact) plain_ = false;
   value_bytes::write_number(plain.number, out);
 }
@@ -457,14 +458,14 @@ void StateText::write_plain(lua_State* state, const Plain& plain, std::string& o
 void StateText::write_table(lua_State* state, int index, std::string& out, int depth) {
   if (const auto refused = refused_.find(lua_topointer(state, index)); !telling_ && refused != refused_.end()) {
     luaL_error(state,
-               "the state contains the table %s, which the script compares by identity; a state stores only copies of tables, so use a "
+               "%s contains the table %s, which the script compares by identity; a state stores only copies of tables, so use a "
                "string instead",
-               refused->second.c_str());
+               what_, refused->second.c_str());
   }
   if (!telling_ && write_reference(lua_topointer(state, index), out)) return;
   if (depth == kDepthMax || gave_up_) {
     gave_up_ = true;
-    return refuse(state, out, "the state is nested more than %d tables deep", kDepthMax);
+    return refuse(state, out, "%s is nested more than %d tables deep", kDepthMax);
   }
   if (out.size() > kMemoryMax) luaL_error(state, "not enough memory");  // a table may stand in many places of an answer
   luaL_checkstack(state, 4, "the state is nested too deeply");
@@ -488,7 +489,7 @@ void StateText::write_table(lua_State* state, int index, std::string& out, int d
     }
     TableEntry entry;
     if (!read_plain(state, -2, entry.key) || !orderly(entry.key)) {
-      if (!telling_) luaL_error(state, "the state has a %s as a key, which cannot be stored", luaL_typename(state, -2));
+      if (!telling_) luaL_error(state, "%s has a %s as a key, which cannot be stored", what_, luaL_typename(state, -2));
       plain_ = false;
       lua_pop(state, 1);
       continue;
@@ -531,6 +532,36 @@ void StateText::write_table(lua_State* state, int index, std::string& out, int d
   if (!plain_ && out[begin] != '&') out[begin] = '(';
   std::memcpy(out.data() + begin + 1, &sizes, sizeof sizes);
   entries_.resize(first), ranks_.resize(first);
+}
+
+namespace {
+
+/// Removes one value from the front of `bytes`. Returns false if none is there.
+bool skip_value(std::string_view& bytes, int depth, bool& has_shared_table) {
+  using value_bytes::take;
+  const auto skip = [&](std::size_t size) { return size <= bytes.size() && (bytes.remove_prefix(size), true); };
+  if (bytes.empty() || depth > kDepthMax) return false;
+  const auto type = take<unsigned char>(bytes);
+  if (type >= value_bytes::kSmall || type == 'n' || type == 't' || type == 'f') return true;
+  if (type == 'h') return skip(2);
+  if (type == 'i' || type == 'u') return skip(8);
+  if (type == 'd') return bytes.size() >= 8 && std::isfinite(take<lua_Number>(bytes));
+  if (type == 'r') return has_shared_table && skip(4);
+  if (type == 's') return bytes.size() >= 4 && skip(take<std::uint32_t>(bytes));
+  if ((type != '{' && type != '(' && type != '&') || bytes.size() < sizeof(value_bytes::Sizes)) return false;
+  has_shared_table = has_shared_table || type == '&';
+  const auto sizes = take<value_bytes::Sizes>(bytes);
+  for (std::uint64_t left = sizes.list + 2 * std::uint64_t{sizes.others}; left > 0; --left) {
+    if (!skip_value(bytes, depth + 1, has_shared_table)) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+bool StateText::is_table(std::string_view bytes) {
+  bool has_shared_table = false;
+  return bytes.find_first_of("{(&") == 0 && skip_value(bytes, 0, has_shared_table) && bytes.empty();
 }
 
 void StateText::read(lua_State* state, std::string_view bytes) {

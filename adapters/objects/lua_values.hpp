@@ -50,8 +50,8 @@ class StateText {
   ~StateText();
 
   /// Serializes the value at `index` and appends the bytes to `out`. A table that is referenced several times is written once, and read()
-  /// restores the shared references. Raises an error for functions and for numbers that are not finite.
-  void write(lua_State* state, int index, std::string& out);
+  /// restores the shared references. Raises an error for functions and for numbers that are not finite. The error calls the value `what`.
+  void write(lua_State* state, int index, std::string& out, const char* what = "the state");
   /// Makes write() raise an error for these tables. `tables` maps their addresses to their names (lua_compared_tables.hpp).
   void refuse_tables(std::map<const void*, std::string> tables) { refused_ = std::move(tables); }
   /// True if the table last passed to write() is equivalent to its deserialized copy, so the caller can reuse it and skip read().
@@ -62,6 +62,8 @@ class StateText {
   /// result; otherwise, compare with same(). Sets `in_any_order` if the result is a list marked with unordered(). Such a list is written as
   /// it is, without sorting.
   [[nodiscard]] bool tell(lua_State* state, int index, std::string& out, bool& in_any_order);
+  /// True if `bytes` is a serialized table. Bytes from a socket or a disk must pass this test before read().
+  [[nodiscard]] static bool is_table(std::string_view bytes);
   /// Deserializes `bytes` and pushes the value.
   void read(lua_State* state, std::string_view bytes);
   /// True if the last value read contains nested tables.
@@ -97,6 +99,7 @@ class StateText {
   InternTable<Written> all_written_;
   std::size_t written_from_ = 0;  // where the value begins in `out`
   const char* read_from_ = nullptr;
+  const char* what_ = "";
   bool read_shared_ = false;  // true once the current read() has put its list of shared tables in Lua's registry
   std::string text_;
   std::map<const void*, std::string> refused_;

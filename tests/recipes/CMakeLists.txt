@@ -1,6 +1,6 @@
 find_package(Python3 COMPONENTS Interpreter)
 if(Python3_FOUND)
-  foreach(test IN ITEMS client/Answers client/JavaScriptAnswers command/Listing command/Copies command/Runs command/Starters command/Application)
+  foreach(test IN ITEMS client/Answers client/JavaScriptAnswers command/Listing command/Copies command/Runs command/Starters command/Application scripts/Scripts)
     cmake_path(GET test PARENT_PATH file)
     cmake_path(GET test FILENAME class)
     add_test(NAME Recipes.${class} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${file}_test.py ${class})

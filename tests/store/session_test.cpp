@@ -48,7 +48,7 @@ TEST(Session, MovesOnToTheNextNodeAfterSilence) {
 
 TEST(Session, KeepsAWriteAtItsNodeWhereWritesMustNotMove) {
   SessionPolicy policy = kPolicy;
-  policy.writes_move = false;
+  policy.write_retries = WriteRetries::same_node;
   policy.any_writer = true;
   ClientSession s = session(1, policy);
   EXPECT_EQ(s.start(0, kWrite).ask->to, n(1));

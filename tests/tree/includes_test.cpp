@@ -43,7 +43,7 @@ const std::vector<std::pair<std::string, std::string>> kTable{
     {"faults", "scenario"},
     {"swarm", "checker scenario faults"},
     {"run", "checker base adapters text scenario faults swarm"},
-    {"store", "checker scenario faults swarm run"},
+    {"store", "checker adapters scenario faults swarm run"},
     {"runtime", "checker base text scenario faults swarm run tracer"},
     {"api", "checker base text json run runtime"},
     {"clients", "checker base adapters text scenario swarm run runtime"},
@@ -53,9 +53,9 @@ const std::vector<std::pair<std::string, std::string>> kTable{
     {"record", "checker base adapters text json api scenario faults swarm run runtime servers store"},
     {"maelstrom", "checker base adapters text json judgement report jepsen tracer scenario faults swarm run runtime"},
     {"search", "checker base adapters text scenario swarm run"},
-    {"subjects", "checker base adapters text api scenario swarm runtime servers store record maelstrom search"},
+    {"subjects", "checker base adapters text judgement api scenario swarm runtime servers store record maelstrom search"},
     {"compare", "checker base text judgement runtime servers store record search subjects"},
-    {"saved_runs", "checker base adapters text migrations judgement report scenario run runtime record search subjects"},
+    {"saved_runs", "checker base adapters text migrations judgement report scenario run runtime store record search subjects"},
     {"gate",
      "checker base adapters text json migrations api judgement draw report jepsen scenario run runtime servers store record maelstrom "
      "search subjects compose saved_runs"},
@@ -164,7 +164,7 @@ TEST(Includes, OfMigrationsAreInReadersOnly) {
 
 TEST(Includes, OfTheDispatcherAreNotInItsParts) {
   for (const auto& [file, header] : inclusions()) {
-    const std::set<fs::path> callers{"checker", "checker/outcomes", "checker/views"};
+    const std::set<fs::path> callers{"checker", "checker/listing", "checker/outcomes", "checker/views"};
     const bool is_part = folder_of(file) == "checker" && !callers.contains(file.parent_path());
     EXPECT_FALSE(is_part && header == "checker/check.hpp") << file;
   }

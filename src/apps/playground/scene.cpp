@@ -1,6 +1,7 @@
 // Tested by tests/apps/playground/store_test.cpp.
 #include "src/apps/playground/scene.hpp"
 
+#include <algorithm>
 #include <map>
 #include <sstream>
 
@@ -8,6 +9,7 @@
 #include "checker/support/assert.hpp"
 #include "src/analysis/report/json.hpp"
 #include "src/apps/playground/playground.hpp"
+#include "src/store/catalogue/catalogue.hpp"
 #include "src/testing/record/by_hand.hpp"
 #include "src/testing/record/expectations.hpp"
 #include "src/testing/record/history_of_run.hpp"
@@ -36,7 +38,7 @@ OrderedJson nodes_json(const Scene& scene, const store::RunConfig& config) {
     OrderedJson facts = OrderedJson::array(), changed = OrderedJson::array();
     for (std::size_t f = 0; f < node.facts.size(); ++f) {
       facts.push_back(OrderedJson::array({node.facts[f].name, node.facts[f].value}));
-      if (scene.position > 0 && (f >= node.facts_before.size() || node.facts_before[f] != node.facts[f])) changed.push_back(f);
+      if (scene.position > 0 && std::count(node.facts_before.begin(), node.facts_before.end(), node.facts[f]) == 0) changed.push_back(f);
     }
     list.push_back({{"name", store::node_name(store::node_at(i))},
                     {"manager", i >= config.nodes},
@@ -47,6 +49,16 @@ OrderedJson nodes_json(const Scene& scene, const store::RunConfig& config) {
                     {"steps", node.steps}});
   }
   return list;
+}
+
+OrderedJson protocol_json(const store::Entry& protocol) {
+  OrderedJson mutants = OrderedJson::array(), others = OrderedJson::array();
+  for (const store::Mutant& mutant : protocol.mutants) mutants.push_back(OrderedJson::array({mutant.name, mutant.about}));
+  for (const store::Entry* other : store::protocols()) {
+    if (other->by_hand) others.push_back(other->id);
+  }
+  const std::string_view models = protocol.by_hand.value_or(store::ByHand()).models;
+  return {{"about", protocol.about}, {"model", models.substr(0, models.find(','))}, {"mutants", mutants}, {"catalogue", others}};
 }
 
 OrderedJson messages_json(const Scene& scene) {
@@ -129,6 +141,7 @@ std::string scene_json(const Scene& scene, const ScenarioFile& scenario) {
   OrderedJson json{{"position", scene.position},
                    {"length", scene.story.size()},
                    {"byHand", scenario.steps.has_value()},
+                   {"protocol", protocol_json(*scenario.config.protocol)},
                    {"story", scene.story},
                    {"nodes", nodes_json(scene, scenario.config)},
                    {"messages", messages_json(scene)},

@@ -15,6 +15,7 @@ namespace clio {
 ///
 ///     {"problem": {"message": "..."}}                    or
 ///     {"position": 12, "length": 40, "byHand": true,
+///      "protocol": {"about": "...", "model": "linearizable", "mutants": [["quorum-of-f", "..."], ...], "catalogue": ["paxos", ...]},
 ///      "story": ["n1 receives prepare (ProposalSN 1.0) from n0.", ...],          a sentence for each of the `length` moments
 ///      "nodes": [{"name": "n0", "manager": false, "up": true, "isolated": false, "facts": [["promised ProposalSN", "1.0"], ...],
 ///                 "changed": [0], "steps": {"timer": "timer n0", "crash": "crash n0"}}, ...],
@@ -27,6 +28,7 @@ namespace clio {
 ///
 /// - Each `steps` field contains the steps that the user can take next, keyed by their first word. A request such as "read" is an array
 ///   with one step per target replica. The step "wait" is listed under the membership manager's node. A simulated run offers no steps.
+/// - `protocol` has the model to show first, and in `catalogue` the ids of all protocols in C++ that run step by step.
 /// - `facts` is a node's state, as pairs of a name and a value. A node that is down keeps the facts from before its crash.
 /// - `changed` lists the facts that changed in the last moment. `next` is the default next step (HandRun::next()).
 /// - `broken` is present only if an invariant is violated, and `stuck` only if some client would wait for ever.

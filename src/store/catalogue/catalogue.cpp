@@ -1,20 +1,26 @@
 #include "src/store/catalogue/catalogue.hpp"
 
+#include <algorithm>
 #include <vector>
 
-#include "src/store/protocols/async_primary_backup.hpp"
-#include "src/store/protocols/causal.hpp"
-#include "src/store/protocols/multi_paxos.hpp"
-#include "src/store/protocols/paxos.hpp"
-#include "src/store/protocols/primary_backup.hpp"
-#include "src/store/protocols/quorum.hpp"
-#include "src/store/protocols/read_only_replicas.hpp"
+// One line for each protocol: the function in its own files that returns its Entry.
+#define CLIO_PROTOCOLS(ROW)       \
+  ROW(read_only_replicas_entry)   \
+  ROW(primary_backup_entry)       \
+  ROW(async_primary_backup_entry) \
+  ROW(causal_entry)               \
+  ROW(quorum_entry)               \
+  ROW(paxos_entry)                \
+  ROW(multi_paxos_entry)
 
 namespace clio::store {
 
+#define CLIO_DECLARE(function) const Entry& function();
+CLIO_PROTOCOLS(CLIO_DECLARE)
+
 std::span<const Entry* const> protocols() {
-  static const std::vector<const Entry*> kProtocols{&read_only_replicas_entry(), &primary_backup_entry(), &async_primary_backup_entry(), &causal_entry(),
-                                                    &quorum_entry(), &paxos_entry(), &multi_paxos_entry()};
+#define CLIO_ADDRESS(function) &function(),
+  static const std::vector<const Entry*> kProtocols{CLIO_PROTOCOLS(CLIO_ADDRESS)};
   return kProtocols;
 }
 
@@ -23,6 +29,11 @@ const Entry* protocol_named(std::string_view id) {
     if (entry->id == id) return entry;
   }
   return nullptr;
+}
+
+bool belongs_to_another(const Entry& protocol, std::string_view setting) {
+  const auto has_it = [&](const Entry* one) { return std::count(one->settings.begin(), one->settings.end(), setting) > 0; };
+  return !has_it(&protocol) && std::any_of(protocols().begin(), protocols().end(), has_it);
 }
 
 }  // namespace clio::store

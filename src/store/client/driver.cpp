@@ -23,7 +23,9 @@ SessionPolicy policy_of(const RunConfig& config) {
   policy.nodes = config.nodes;
   policy.deadline = config.deadline;
   policy.any_writer = config.protocol->any_writer;
-  policy.writes_move = config.protocol->writes_move;
+  policy.write_retries = config.protocol->write_retries;
+  policy.any_node_answers = config.protocol->script != nullptr;
+  policy.stays = never_fails_over(config);
   return policy;
 }
 

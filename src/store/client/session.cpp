@@ -25,14 +25,18 @@ bool ClientSession::to_primary() const {
 /// Whether the next attempt may go to another node than the last.
 bool ClientSession::moves() const {
   if (request_->command.operation == Operation::read) return true;
-  return policy_.writes_move || !perhaps_done_;
+  return policy_.write_retries != WriteRetries::same_node || !perhaps_done_;
 }
+
+/// Whether the running operation is sent again after a silence.
+bool ClientSession::retries() const { return request_->command.operation == Operation::read || policy_.write_retries != WriteRetries::never; }
 
 ClientSession::Step ClientSession::start(Time now, const Command& command, Reads reads) {
   CLIO_ASSERT(!busy());
   ++number_;
   request_ = ClientRequest{.token = token(), .command = command, .reads = reads, .context = policy_.carries_context ? context_ : Context{}};
-  deadline_ = now + policy_.deadline;
+  began_ = now;
+  deadline_ = now + (retries() ? policy_.deadline : std::min(policy_.deadline, wait_for_write_));
   perhaps_done_ = false;
   if (policy_.returns_home) home_ = node_at(index(self_) % policy_.nodes);
   const bool roams = reads == Reads::any && (command.operation == Operation::read || policy_.any_writer);
@@ -43,7 +47,7 @@ ClientSession::Step ClientSession::start(Time now, const Command& command, Reads
 
 ClientSession::Step ClientSession::ask(Time now) {
   waiting_ = true;
-  return {.ask = Step::Ask{target_, *request_}, .wake_at = std::min(deadline_, now + policy_.attempt), .completed = std::nullopt};
+  return {.ask = Step::Ask{target_, *request_}, .wake_at = retries() ? std::min(deadline_, now + policy_.attempt) : deadline_, .completed = std::nullopt};
 }
 
 void ClientSession::aim_elsewhere() {
@@ -55,7 +59,8 @@ void ClientSession::aim_elsewhere() {
 ClientSession::Step ClientSession::answered(Time now, Node from, const Token& token, const Answer& answer) {
   if (!busy() || token != this->token()) return {};  // of an operation given up, or a second answer
   if (answer.outcome == Outcome::ok) {
-    if (to_primary()) primary_ = from;
+    if (to_primary() && !policy_.any_node_answers) primary_ = from;
+    if (!retries()) wait_for_write_ = std::max(kAttemptsOfAWrite * policy_.attempt, 2 * (now - began_));
     if (context_.size() < answer.context.size()) context_.resize(answer.context.size());
     for (std::size_t i = 0; i < answer.context.size(); ++i) context_[i] = std::max(context_[i], answer.context[i]);
     return complete({Completed::Status::ok, answer, from});
@@ -74,11 +79,14 @@ ClientSession::Step ClientSession::answered(Time now, Node from, const Token& to
 ClientSession::Step ClientSession::woken(Time now) {
   if (!busy()) return {};
   if (waiting_) perhaps_done_ = true;
+  const bool leaves = waiting_ && (to_primary() || !policy_.stays);
   if (now >= deadline_) {
+    if (leaves && !retries()) aim_elsewhere();  // for the next operation
+    if (!retries()) wait_for_write_ = std::min(policy_.deadline, 2 * wait_for_write_);
     const bool certain = !perhaps_done_ && request_->command.operation != Operation::read;
     return complete({certain ? Completed::Status::fail : Completed::Status::unknown, {}, kNobody});
   }
-  if (waiting_) aim_elsewhere();
+  if (leaves) aim_elsewhere();
   return ask(now);
 }
 

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "src/store/core/command.hpp"
+#include "src/store/core/entry.hpp"
 #include "src/store/core/protocol.hpp"
 
 namespace clio::store {
@@ -13,7 +14,9 @@ struct SessionPolicy {
   Reads reads = Reads::primary;
   std::size_t nodes = 1;              ///< replicas that it knows
   bool any_writer = false;            ///< writes go to the replica that the session keeps to, not to a primary
-  bool writes_move = true;            ///< an unanswered write may be asked again elsewhere
+  WriteRetries write_retries = WriteRetries::any_node;
+  bool any_node_answers = false;      ///< a node may pass a request on, so the node that answers need not be the primary
+  bool stays = false;                 ///< it leaves the replica that it keeps to only if that replica redirects it
   bool carries_context = true;        ///< what it has seen travels along
   bool returns_home = false;          ///< each operation begins at the replica beside the session again, wherever the last one was answered
   Time attempt = 40 * kMillisecond;   ///< silence before it asks again
@@ -36,7 +39,7 @@ struct Completed {
 class ClientSession {
  public:
   ClientSession(Session self, const SessionPolicy& policy)
-      : self_(self), policy_(policy), home_(node_at(index(self) % policy.nodes)), primary_(node_at(0)) {}
+      : self_(self), policy_(policy), home_(node_at(index(self) % policy.nodes)), primary_(node_at(0)), wait_for_write_(kAttemptsOfAWrite * policy.attempt) {}
 
   /// What to do next; any of them may be absent.
   struct Step {
@@ -67,20 +70,25 @@ class ClientSession {
   [[nodiscard]] Step ask(Time now);
   [[nodiscard]] Step complete(Completed completed);
   [[nodiscard]] bool moves() const;
+  [[nodiscard]] bool retries() const;
   [[nodiscard]] bool to_primary() const;
   void aim_elsewhere();
+
+  static constexpr Time kAttemptsOfAWrite = 3;
 
   Session self_;
   SessionPolicy policy_;
   Node home_;      ///< the replica that it keeps to
   bool is_placed_ = false;  ///< move_to() has chosen `home_` for the next operation
   Node primary_;   ///< whom it takes for the primary
+  /// How long it waits for a write that it never sends again. A long wait would hide failovers, so this adapts to the response times.
+  Time wait_for_write_;
   Context context_;
   std::uint64_t number_ = 0;
 
   std::optional<ClientRequest> request_;  ///< the running operation
   Node target_ = kNobody;
-  Time deadline_ = 0;
+  Time began_ = 0, deadline_ = 0;
   bool waiting_ = false;     ///< an attempt is unanswered (else it pauses before the next)
   bool perhaps_done_ = false;///< some attempt may have had an effect
 };

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <functional>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -34,7 +36,22 @@ enum class Synchronously : std::uint8_t {
   by_holding    ///< the simulator holds answers back (Replay::hold_answers)
 };
 
-/// A protocol of the store, as data; the catalogue lists them all.
+/// Where a client may send a write again if it has received no response.
+enum class WriteRetries : std::uint8_t { any_node, same_node, never };
+
+/// How a protocol runs step by step (src/store/hand), and what `clio explore` tries unless the user chooses otherwise.
+struct ByHand {
+  Key keys = 1;
+  /// True if a client may by design wait for one particular node, even though a majority is running.
+  bool may_wait_for_one_node = false;
+  std::string_view operations = "WR,R";
+  std::string_view models = "linearizable";  ///< separated by commas
+  std::size_t timeouts = 1;
+};
+
+struct Script;
+
+/// A protocol of the store, as data. The catalogue lists those in C++, and script/script.hpp makes one from a Lua script.
 struct Entry {
   std::string_view id;
   std::string_view about;           ///< one sentence
@@ -43,14 +60,16 @@ struct Entry {
   bool cas = false;                 ///< takes cas
   bool any_writer = false;          ///< every replica takes writes: sessions write at the replica that they keep to, not at a primary
   Synchronously synchronously = Synchronously::always;
-  bool writes_move = true;          ///< a write that got no answer may be asked again at another replica (else only at the same one)
-  bool by_hand = false;             ///< can be run step by step and explored (src/store/hand)
+  WriteRetries write_retries = WriteRetries::any_node;
+  std::optional<ByHand> by_hand;    ///< empty if it cannot run step by step
+  std::vector<std::string_view> settings;  ///< the settings that only this protocol reads
   std::vector<Reads> reads;         ///< the read policies it has; the first is the default
   std::vector<Mutant> mutants;
-  Promise (*promise)(const Options&, Reads);
+  std::function<Promise(const Options&, Reads)> promise;
   /// Replica `self`. Precondition: self < options.nodes, and options.mutant is empty or one of `mutants`.
-  std::unique_ptr<Protocol> (*replica)(Node self, const Options&);
-  std::unique_ptr<Invariants> (*invariants)(const Options&);
+  std::function<std::unique_ptr<Protocol>(Node self, const Options&)> replica;
+  std::function<std::unique_ptr<Invariants>(const Options&)> invariants;
+  const Script* script = nullptr;   ///< null for a protocol in C++
 };
 
 }  // namespace clio::store

@@ -157,7 +157,7 @@ class Protocol {
   [[nodiscard]] virtual std::string describe(std::string_view bytes) const = 0;
   /// The node's state in one line, for traces and failed tests.
   [[nodiscard]] virtual std::string state() const = 0;
-  /// The same for students. The names and their order do not change while the node runs.
+  /// The same for students. Each name appears once.
   [[nodiscard]] virtual std::vector<Fact> facts() const { return {{"state", state()}}; }
   /// What a message says, in a few words and without its name: "ProposalSN 2.1, value 7". It may be empty.
   [[nodiscard]] virtual std::string gist(std::string_view /*bytes*/) const { return {}; }

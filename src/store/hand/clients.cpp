@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "src/store/protocols/causal.hpp"
 #include "src/store/protocols/fingerprint.hpp"
 #include "src/store/protocols/paxos.hpp"
 
@@ -10,11 +9,18 @@ namespace clio::store {
 
 Step::What storing_step(const Entry& protocol) { return &protocol == &paxos_entry() ? Step::What::propose : Step::What::write; }
 
-Key hand_keys(const Entry& protocol) { return &protocol == &causal_entry() ? 2 : 1; }
+Key hand_keys(const Entry& protocol) { return protocol.by_hand.value_or(ByHand()).keys; }
 
-bool clients_stay(const RunConfig& config) { return config.protocol->any_writer && config.reads == Reads::sticky; }
+bool clients_stay(const RunConfig& config) {
+  return never_fails_over(config) || (config.protocol->any_writer && config.reads == Reads::sticky);
+}
 
-HandClients::HandClients(const RunConfig& config) : clients_(config.workload.sessions), reads_(config.reads), stay_(clients_stay(config)) {}
+HandClients::HandClients(const RunConfig& config)
+    : clients_(config.workload.sessions), reads_(config.reads), stay_(clients_stay(config)), writes_stay_(config.protocol->any_writer) {}
+
+std::optional<Node> HandClients::home(const Step& request) const {
+  return request.what == Step::What::read || writes_stay_ ? clients_[index(request.client)].home : std::nullopt;
+}
 
 ClientRequest HandClients::begin(const Step& step, Time now) {
   Command command;
@@ -24,20 +30,22 @@ ClientRequest HandClients::begin(const Step& step, Time now) {
   Client& client = clients_[index(step.client)];
   client.operation = operations_.size();
   client.at = step.node;
-  if (stay_) client.home = step.node;
+  if (stay_ && (step.what == Step::What::read || writes_stay_)) client.home = step.node;
   ++client.requests;
   operations_.push_back({.session = step.client, .command = command, .call = now});
   return {.token = token(step.client), .command = command, .reads = reads_, .context = client.context};
 }
 
 bool HandClients::hear(Node from, const Reply& reply, Time now) {
+  if (!waiting(reply.token.session) || token(reply.token.session) != reply.token) return false;
   Client& client = clients_[index(reply.token.session)];
-  if (!client.operation || client.requests != reply.token.request) return false;
-  Recorded& operation = operations_[*client.operation];
+  Recorded& operation = operations_[client.operation.value_or(0)];
   const Answer& answer = reply.answer;
   client.operation.reset();
   operation.response = now;
   if (answer.outcome == Outcome::uncertain) return true;
+  const bool was_at_home = operation.command.operation == Operation::read || writes_stay_;
+  if (answer.outcome == Outcome::redirected && was_at_home) client.home.reset();
   operation.node = from;
   operation.status = answer.outcome == Outcome::ok ? Completed::Status::ok : Completed::Status::fail;
   if (answer.outcome != Outcome::ok) return true;

@@ -30,10 +30,12 @@ class HandClients {
   void give_up(Session client, Time now);
 
   /// Returns the index in operations() of the client's pending operation, if it has one.
-  [[nodiscard]] std::optional<std::size_t> waiting(Session client) const { return clients_[index(client)].operation; }
+  [[nodiscard]] std::optional<std::size_t> waiting(Session client) const {
+    return index(client) < clients_.size() ? clients_[index(client)].operation : std::nullopt;
+  }
   [[nodiscard]] std::vector<Session> waiting_at(Node node) const;
-  /// Returns the only node that the client may contact, or `nullopt` if it may contact any node. See clients_stay().
-  [[nodiscard]] std::optional<Node> home(Session client) const { return clients_[index(client)].home; }
+  /// Returns the only node to which this request may go, or `nullopt` if it may go to any node. See clients_stay().
+  [[nodiscard]] std::optional<Node> home(const Step& request) const;
   /// Returns the nodes that have a pending request from some client.
   [[nodiscard]] NodeSet awaited() const;
   /// Returns the idempotence token of the client's latest operation. Token::request numbers the client's operations from 1.
@@ -54,17 +56,15 @@ class HandClients {
 
   std::vector<Client> clients_;
   Reads reads_;
-  bool stay_;
+  bool stay_, writes_stay_;
   std::vector<Recorded> operations_;
 };
 
 /// Returns the kind of step that stores a value: `propose` if the protocol decides a value only once, and otherwise `write`.
 [[nodiscard]] Step::What storing_step(const Entry& protocol);
-/// Returns the number of keys in a step-by-step run. The causal protocol has two, because with one key its timestamps would hide a
-/// dependency that a replica has ignored. The other protocols have one.
+/// Returns the number of keys in a step-by-step run.
 [[nodiscard]] Key hand_keys(const Entry& protocol);
-/// True if each client sends all its requests to the node that it contacted first. This requires a protocol in which every node accepts
-/// writes.
+/// True if each client sends all its reads to one node, until that node redirects it. If every node accepts writes, they go there too.
 [[nodiscard]] bool clients_stay(const RunConfig& config);
 
 }  // namespace clio::store

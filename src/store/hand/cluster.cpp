@@ -6,7 +6,6 @@
 #include "checker/support/assert.hpp"
 #include "src/store/manager/managed.hpp"
 #include "src/store/manager/manager.hpp"
-#include "src/store/protocols/causal.hpp"
 #include "src/store/protocols/fingerprint.hpp"
 
 namespace clio::store {
@@ -39,7 +38,7 @@ void sync_disk(Cluster::Host& host) {
 
 }  // namespace
 
-bool may_wait_for_one_node(const Entry& protocol) { return protocol.managed || &protocol == &causal_entry(); }
+bool may_wait_for_one_node(const Entry& protocol) { return protocol.by_hand && protocol.by_hand->may_wait_for_one_node; }
 
 /// A network that delivers everything, in order.
 class Cluster::Prompt final : public Listener {
@@ -76,7 +75,7 @@ std::string Cluster::Host::fingerprint(bool with_clock) const {
 }
 
 Cluster::Cluster(const Entry& entry, const Options& options) : entry_(&entry), options_(std::make_shared<const Options>(options)) {
-  CLIO_ASSERT(entry.by_hand);
+  CLIO_ASSERT(entry.by_hand.has_value());
   hosts_.resize(options.nodes + (entry.managed ? 1 : 0));
   for (auto& host : hosts_) host = std::make_shared<Host>();
   Prompt network;
@@ -93,6 +92,12 @@ Cluster::Host& Cluster::own(Node node) {
 }
 
 View Cluster::view() const { return entry_->managed ? static_cast<const Manager&>(*hosts_.back()->protocol).view() : View{}; }
+
+std::string Cluster::broken(Invariants& invariants, Node stepped) const {
+  std::vector<const Protocol*> nodes(replicas());
+  for (std::size_t i = 0; i < nodes.size(); ++i) nodes[i] = hosts_[i]->protocol.get();
+  return invariants.broken(nodes, stepped);
+}
 
 std::string Cluster::fingerprint() const {
   std::string bytes;
@@ -143,7 +148,8 @@ void Cluster::step(Node node, const Input& input, Listener& listener, std::vecto
 
 void Cluster::start(Node node, Listener& listener) {
   Host& mine = own(node);
-  mine.protocol = index(node) < replicas() ? entry_->replica(node, *options_) : make_manager(*options_);
+  // A script behaves as in the search only if its node is a copy.
+  mine.protocol = index(node) < replicas() ? entry_->replica(node, *options_)->copy() : make_manager(*options_);
   const Durable durable = mine.durable;
   hand(node, Started{&durable, ++mine.life, true}, listener);
 }

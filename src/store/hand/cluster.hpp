@@ -67,6 +67,8 @@ class Cluster {
 
   /// Copies the cluster, calls take(what, node) on the copy, delivers all resulting messages in order, and returns the copy.
   [[nodiscard]] Cluster after(Step::What what, Node node) const;
+  /// Returns what Invariants::broken() says of the replicas.
+  [[nodiscard]] std::string broken(Invariants& invariants, Node stepped) const;
   /// Returns a string that identifies the state of all hosts, apart from their clocks, so that repeated states can be recognised.
   [[nodiscard]] std::string fingerprint() const;
 

@@ -58,6 +58,7 @@ class Search {
     row_.insert(row_.end(), transitions_.first().begin(), transitions_.first().end());
     states_.add(row_);
     origins_.emplace_back();
+    if (transitions_.breaks_invariant(transitions_.first())) result_.end = End::broken;
   }
 
   Exploration run(const std::function<bool(const Exploration&)>& go_on) {
@@ -123,7 +124,7 @@ class Search {
     const NodeSet replicas = NodeSet::first(config_.nodes);
     const auto at = [](Node node) { return static_cast<std::uint8_t>(index(node)); };
     for (const auto& [step, request] : pasts_[row[kPast]].requests) {
-      const std::optional<Node> home = pasts_[row[kPast]].clients.home(step.client);
+      const std::optional<Node> home = pasts_[row[kPast]].clients.home(step);
       for (const Node node : home ? NodeSet().with(*home) : replicas) {
         if (transitions_.runs(hosts, node)) follow(state, {step.what, at(node), request});
       }
@@ -156,8 +157,7 @@ class Search {
     };
     const bool same_hosts = move.what == Step::What::timer ? outcome.only_clocks : outcome.changed.empty();
     if (same_hosts && !asks(move) && outcome.replies.empty() && std::all_of(outcome.sent.begin(), outcome.sent.end(), known)) return;
-    // A client that is sent to another node might as well have begun there.
-    if (asks(move) && outcome.replies.size() == 1 && outcome.replies[0].second.answer.outcome == store::Outcome::redirected) return;
+    if (asks(move) && is_idle_redirection(pasts_[row[kPast]], move, outcome)) return;
 
     row_.assign(row.begin(), row.end());
     if (bound) --row_[*bound];
@@ -175,8 +175,16 @@ class Search {
       result_.end = End::disagreed;
     else if (!past.acceptable)
       result_.end = End::violated;
+    else if (transitions_.breaks_invariant({row_.data() + kHosts, size_}))
+      result_.end = End::broken;
     else if (transitions_.waits_for_ever({row_.data() + kHosts, size_}, past.clients.awaited()))
       result_.end = End::stuck;
+  }
+
+  /// True if the node only sends the client to another node, where the client might as well have begun.
+  static bool is_idle_redirection(const Past& past, Move move, const Transitions::Outcome& outcome) {
+    if (outcome.replies.size() != 1 || outcome.replies[0].second.answer.outcome != store::Outcome::redirected) return false;
+    return outcome.changed.empty() && outcome.sent.empty() && !past.clients.home(request_of(past, move));
   }
 
   /// True if delivering the message, in this state or in a later one, cannot change what the clients see.
@@ -241,8 +249,10 @@ class Search {
         if (access.operation != Operation::read)
           step = {.what = storing_step(*config_.protocol), .client = client, .key = access.key, .value = ++value};
         if (clients.waiting(client) || place != clients.token(client).request) continue;
-        // Clients that ask the same differ only in their names and values, so they may as well begin in order.
-        if (i > 0 && bounds_.clients[i] == bounds_.clients[i - 1] && clients.token(session_at(i - 1)).request == 0) continue;
+        // Clients that ask the same differ only in their names and values, so they may as well begin in order. But a script may compare
+        // names or values.
+        const bool is_like_previous = config_.protocol->script == nullptr && i > 0 && bounds_.clients[i] == bounds_.clients[i - 1];
+        if (is_like_previous && clients.token(session_at(i - 1)).request == 0) continue;
         past.requests.emplace_back(step, transitions_.number_of(HandClients(clients).begin(step, now)));
       }
     }
@@ -317,7 +327,7 @@ Exploration explore(const RunConfig& config, const Bounds& bounds, const std::fu
   Exploration result = search.run(go_on);
   if (result.end == End::stuck) {
     result.steps = steps_until_stuck(config, search.schedule());
-  } else if (result.end == End::violated || result.end == End::disagreed) {
+  } else if (result.end != End::confirmed && result.end != End::stopped) {
     HandRun run(config);
     play(run, search.schedule());
     result.steps = run.steps();

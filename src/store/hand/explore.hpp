@@ -40,6 +40,7 @@ struct Exploration {
     confirmed,  ///< no schedule within the bounds fails
     violated,   ///< explore()'s callback `acceptable` rejected the clients' history
     disagreed,  ///< nodes have decided two different values
+    broken,     ///< the invariant of a script does not hold
     stuck,      ///< a client waits for ever although a majority is running (Cluster::waits_for_ever())
     stopped     ///< the callback `go_on` ended the search early, so only schedules of fewer than `depth` steps are known to pass
   };

@@ -23,6 +23,13 @@ bool is_meant(const HandRun::Message& message, const Step& step) {
   return message.from == step.node && message.to == step.to && message.name == step.message;
 }
 
+/// Lists the messages as steps name them, each name once: "prepare n0 n1, prepare n0 n2".
+std::string names_of_messages(const std::vector<HandRun::Message>& messages) {
+  std::set<std::string> names;
+  for (const HandRun::Message& one : messages) names.insert(one.name + ' ' + node_name(one.from) + ' ' + node_name(one.to));
+  return list_words(names, [](const std::string& name) { return name; });
+}
+
 /// Returns a phrase such as " to k1", or an empty string if the run has only one key.
 std::string key_words(const std::string& preposition, const Step& step, const RunConfig& config) {
   return config.workload.keys == 1 ? "" : preposition + 'k' + std::to_string(step.key);
@@ -44,7 +51,7 @@ std::string HandRun::refusal(const RunConfig& config) {
       if (one->by_hand) able.emplace_back(one->id);
     }
     return std::string(config.protocol->id) + " cannot run step by step; step-by-step runs support only " +
-           list_words(able, [](const std::string& id) { return id; });
+           list_words(able, [](const std::string& id) { return id; }) + " and scripts";
   }
   const auto too_many = [](const char* what, std::size_t most, std::size_t found) {
     return "a step-by-step run supports at most " + std::to_string(most) + ' ' + what + ", but this run has " + std::to_string(found);
@@ -99,8 +106,10 @@ std::string HandRun::objection(const Step& step) const {
   if (is_on_message(step.what)) {
     if (position_of(step)) return {};
     const std::string link = " from " + node + " to " + node_name(step.to);
-    return step.nth == 1 ? "no \"" + step.message + "\" message" + link + " is in flight"
-                         : "fewer than " + std::to_string(step.nth) + " \"" + step.message + "\" messages" + link + " are in flight";
+    const std::string missing =
+        step.nth == 1 ? "no \"" + step.message + "\" message" + link + " is in flight"
+                      : "fewer than " + std::to_string(step.nth) + " \"" + step.message + "\" messages" + link + " are in flight";
+    return missing + "; messages in flight: " + names_of_messages(in_flight_);
   }
   if (step.what == Step::What::give_up) return waiting(step.client) ? "" : client + " is not waiting for a response";
   if (begins_operation(step.what)) {
@@ -109,7 +118,7 @@ std::string HandRun::objection(const Step& step) const {
              (step.what == Step::What::write ? " use the step \"propose\", not \"write\"" : " use the step \"write\", not \"propose\"");
     }
     if (waiting(step.client)) return client + " is still waiting for a response; use the step \"give-up\" to stop waiting";
-    if (const Node home = clients_.home(step.client).value_or(step.node); home != step.node)
+    if (const Node home = clients_.home(step).value_or(step.node); home != step.node)
       return client + " stays at " + node_name(home) + "; set \"reads\" to \"any\" to let clients move";
     return cluster_.runs(step.node) ? "" : node + " is down";
   }

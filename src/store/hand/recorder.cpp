@@ -133,11 +133,13 @@ void HandRun::Recorder::stepped(Node node) {
   RunResult& result = run_.result_;
   ++result.count.steps;
   if (run_.config_.watch_nodes) run_.config_.watch_nodes(node, *cluster.host(node).protocol, result.trace.size());
-  if (index(node) >= cluster.replicas() || !result.broken.empty()) return;
-  std::vector<const Protocol*> replicas(cluster.replicas());
-  for (std::size_t i = 0; i < replicas.size(); ++i) replicas[i] = cluster.host(node_at(i)).protocol.get();
-  const std::string broken = run_.invariants_->broken(replicas, node);
-  if (!broken.empty()) result.broken = "after step " + std::to_string(run_.steps_.size()) + ": " + broken;
+  if (index(node) < cluster.replicas()) check_invariants(node);
+}
+
+void HandRun::Recorder::check_invariants(Node stepped) {
+  if (!run_.invariants_ || !run_.result_.broken.empty()) return;
+  const std::string broken = run_.cluster_.broken(*run_.invariants_, stepped);
+  if (!broken.empty()) run_.result_.broken = "after step " + std::to_string(run_.steps_.size()) + ": " + broken;
 }
 
 void HandRun::Recorder::crashed(Node node) {
@@ -148,6 +150,7 @@ void HandRun::Recorder::crashed(Node node) {
 void HandRun::Recorder::started(Node node) { trace({.what = TraceEvent::What::started, .node = node}); }
 
 void HandRun::Recorder::finish() {
+  if (run_.config_.protocol->script != nullptr) check_invariants(kNobody);  // also after a crash, as the search does
   RunResult& result = run_.result_;
   result.operations = run_.clients_.operations();
   const Time ended_before = std::exchange(result.ended, now_ + kMillisecond);

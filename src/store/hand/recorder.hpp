@@ -33,6 +33,7 @@ class HandRun::Recorder final : public Cluster::Listener {
 
  private:
   void trace(TraceEvent event);
+  void check_invariants(Node stepped);
   void completed(Session client, std::size_t operation);
 
   HandRun& run_;

@@ -45,7 +45,7 @@ bool read_part(char part, std::string_view word, Step& step) {
   if (part == 'p') return read_numbered(word, "", step.nth) && step.nth > 0;
   if (part == 'm') {
     step.message = word;
-    return std::all_of(word.begin(), word.end(), [](char letter) { return letter >= 'a' && letter <= 'z'; });
+    return is_message_name(word);
   }
   std::uint16_t number = 0;
   if (!read_numbered(word, part == 'c' ? "c" : "n", number)) return false;
@@ -57,6 +57,11 @@ bool read_part(char part, std::string_view word, Step& step) {
 }
 
 }  // namespace
+
+bool is_message_name(std::string_view word) {
+  constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
+  return !word.empty() && word.find_first_not_of(kLetters) == std::string_view::npos;
+}
 
 std::string text_of(const Step& step) {
   const StepForm& form = kForms[static_cast<std::size_t>(step.what)];

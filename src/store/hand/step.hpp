@@ -47,6 +47,8 @@ struct Step {
   friend bool operator==(const Step&, const Step&) = default;
 };
 
+/// True if a step can contain this word as the name of a message.
+[[nodiscard]] bool is_message_name(std::string_view word);
 [[nodiscard]] std::string text_of(const Step& step);
 /// Parses a step. Returns `nullopt` if the text is not a valid step. kStepForms lists the valid forms, for use in an error message.
 [[nodiscard]] std::optional<Step> step_in(std::string_view text);

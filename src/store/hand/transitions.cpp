@@ -24,6 +24,7 @@ class Transitions::Collector final : public Cluster::Listener {
     const auto [known, fresh] =
         transitions_.message_numbers_.try_emplace(bytes_of(from, message.to, message.bytes), transitions_.messages_.size());
     if (fresh) transitions_.messages_.push_back({from, message.to, message.bytes, only_affects_timers(transitions_.entry_, message.bytes)});
+    if (fresh) transitions_.content_bytes_ += 2 * known->first.size();
     outcome_.sent.push_back(known->second);
   }
   void replied(Node from, const Reply& reply) override { outcome_.replies.emplace_back(from, reply); }
@@ -34,12 +35,14 @@ class Transitions::Collector final : public Cluster::Listener {
 };
 
 Transitions::Transitions(const Entry& entry, const Options& options) : entry_(entry), cluster_(entry, options) {
+  if (entry.script != nullptr) invariants_ = entry.invariants(options);
   for (const Node node : NodeSet::first(cluster_.size())) first_.push_back(number_of(node, cluster_.shared_hosts()[index(node)]));
 }
 
 std::uint32_t Transitions::number_of(Node node, const std::shared_ptr<const Cluster::Host>& host) {
   const auto [known, fresh] = host_numbers_.try_emplace(bytes_of(node) + host->fingerprint(true), hosts_.size());
   if (fresh) hosts_.push_back(host);
+  if (fresh) content_bytes_ += 2 * known->first.size();
   return known->second;
 }
 
@@ -109,8 +112,17 @@ bool Transitions::waits_for_ever(Hosts hosts, NodeSet nodes) {
   return for_ever_[number];
 }
 
+bool Transitions::breaks_invariant(Hosts hosts) {
+  if (!invariants_) return false;
+  key_.assign(hosts.begin(), hosts.end());
+  const auto [number, fresh] = checked_.add(key_);
+  if (fresh) broken_.push_back(!cluster(hosts).broken(*invariants_, kNobody).empty());
+  return broken_[number];
+}
+
 std::size_t Transitions::bytes() const {
-  return hosts_.size() * kHostBytes + outcomes_.size() * kOutcomeBytes + moves_.bytes() + waits_.bytes();
+  return content_bytes_ + checked_.bytes() + hosts_.size() * kHostBytes + outcomes_.size() * kOutcomeBytes + moves_.bytes() +
+         waits_.bytes();
 }
 
 }  // namespace clio::store

@@ -55,6 +55,8 @@ class Transitions {
   [[nodiscard]] bool is_spent(Hosts hosts, std::uint32_t message);
   /// Like Cluster::waits_for_ever(), but cached.
   [[nodiscard]] bool waits_for_ever(Hosts hosts, NodeSet nodes);
+  /// True if the invariant of a script does not hold. Other protocols' invariants compare successive states, so a search cannot use them.
+  [[nodiscard]] bool breaks_invariant(Hosts hosts);
 
   [[nodiscard]] std::uint32_t number_of(const ClientRequest& request);
   [[nodiscard]] const Message& message(std::uint32_t number) const { return messages_[number]; }
@@ -75,9 +77,12 @@ class Transitions {
   std::deque<Message> messages_;
   std::vector<ClientRequest> requests_;
   std::unordered_map<std::string, std::uint32_t> host_numbers_, message_numbers_, request_numbers_;
-  RowNumbers moves_, waits_;
+  RowNumbers moves_, waits_, checked_;
   std::deque<Outcome> outcomes_;  ///< caches outcome(); entry i is the result for row i of moves_
   std::vector<bool> for_ever_;    ///< caches waits_for_ever(); entry i is the result for row i of waits_
+  std::vector<bool> broken_;      ///< caches breaks_invariant(); entry i is the result for row i of checked_
+  std::unique_ptr<Invariants> invariants_;
+  std::size_t content_bytes_ = 0;  ///< of all host states and messages
 };
 
 }  // namespace clio::store

@@ -60,7 +60,7 @@ const Entry& async_primary_backup_entry() {
       .managed = true,
       .cas = true,
       .synchronously = Synchronously::by_waiting,
-      .by_hand = true,
+      .by_hand = ByHand{.may_wait_for_one_node = true},
       .reads = {Reads::sticky, Reads::primary, Reads::any},
       .mutants = {primary_backup::kNoFencing, primary_backup::kNoStateTransfer, primary_backup::kLiesAboutCompletion, primary_backup::kForgetsContext},
       .promise = async_promise,

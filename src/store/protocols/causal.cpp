@@ -30,7 +30,7 @@
 // Last writer wins also keeps eventual: every write is sent until each replica holds it, and equal writes give equal values. No other
 // model says that a write ever arrives, so only eventual catches a replica that waits for one for ever (the mutant never-delivers-one).
 //
-// Retries, unknown writes, restarts. A write is retried only where it was asked first (the entry's `writes_move` is false), and is
+// Retries, unknown writes, restarts. A write is retried only where it was asked first (the entry's `write_retries`), and is
 // remembered there, durably, by the session's last number: so it is one write. For the same reason a write that must wait is never sent
 // elsewhere: a duplicate of the request could come back here. An unknown write is applied once or never; its session does not rely on it,
 // so nothing needs to follow it. Everything applied is durable before it is answered, shown, sent or acknowledged: after a restart a

@@ -87,8 +87,11 @@ const Entry& causal_entry() {
       .cite = "Ahamad et al. 1995; Lloyd et al. 2011",
       .any_writer = true,
       .synchronously = Synchronously::by_holding,
-      .writes_move = false,
-      .by_hand = true,
+      .write_retries = WriteRetries::same_node,
+      // With one key, timestamps would hide a dependency that a replica has ignored. The two writes of k0 conflict. The write of k1 may
+      // depend on both, and the last client reads this chain, newest first. Timers only send messages again, as the search does anyway.
+      .by_hand = ByHand{.keys = 2, .may_wait_for_one_node = true, .operations = "W0,W0R0W1,R1R0", .models = "causal-convergent", .timeouts = 0},
+      .settings = {"concurrent"},
       .reads = {Reads::sticky, Reads::any},
       .mutants = {{"dropped-dependency-check", "a replica applies each node's writes in order, but ignores dependencies on other nodes' writes", Reads::sticky, "causal-convergent"},
                   {"clock-not-carried", "a replica serves a client that has seen writes that the replica does not have yet", Reads::any, "causal-convergent"},

@@ -27,7 +27,7 @@ const Entry& primary_backup_entry() {
       .cite = "Budhiraja, Marzullo, Schneider, Toueg 1993; remote-write protocols: Tanenbaum and van Steen",
       .managed = true,
       .cas = true,
-      .by_hand = true,
+      .by_hand = ByHand{.may_wait_for_one_node = true},
       .reads = {Reads::primary, Reads::sticky, Reads::any},
       .mutants = {{"ack-before-backups", "the primary acknowledges a write before the backups have it", Reads::primary, "linearizable", true},
                   primary_backup::kNoFencing,

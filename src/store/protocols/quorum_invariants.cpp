@@ -115,8 +115,9 @@ const Entry& quorum_entry() {
       .managed = false,
       .cas = false,
       .any_writer = true,
-      .writes_move = false,
-      .by_hand = true,
+      .write_retries = WriteRetries::same_node,
+      .by_hand = ByHand{.operations = "W,RR", .timeouts = 0},  // timers only send messages again, as the search does anyway
+      .settings = {"read-quorum", "write-quorum"},
       .reads = {Reads::quorum},
       .mutants = {{"quorum-of-f", "a quorum has only f nodes, where f is the number that may fail, so two quorums may not overlap", Reads::quorum, "linearizable"},
                   {"no-read-write-back", "a read returns its value without first writing it back to a quorum", Reads::quorum, "linearizable"},

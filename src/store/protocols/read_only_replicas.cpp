@@ -148,6 +148,7 @@ const Entry& read_only_replicas_entry() {
       .managed = false,
       .cas = true,
       .synchronously = Synchronously::by_holding,
+      .settings = {"when", "what", "time-to-live"},
       .reads = {Reads::primary, Reads::sticky, Reads::any},
       .mutants = {{"lies-about-completion", "the origin acknowledges a write before the write is durable", Reads::primary, "linearizable"},
                   {"forgets-context", "a replica serves a client that has seen writes that the replica does not have yet", Reads::sticky, "read-your-writes"},

@@ -87,6 +87,9 @@ struct RunResult {
   std::optional<BeforeExtraReads> before_extra_reads;
 };
 
+/// True if a client keeps waiting for its own replica while that replica is silent. A script with sticky clients may rely on this.
+[[nodiscard]] inline bool never_fails_over(const RunConfig& config) { return config.protocol->script != nullptr && config.reads == Reads::sticky; }
+
 /// How many nodes run: the replicas and, where the protocol has one, the manager.
 [[nodiscard]] std::size_t node_count(const RunConfig& config);
 

@@ -17,6 +17,7 @@
 #include "checker/support/assert.hpp"
 #include "src/simulator/swarm/fault_profile.hpp"
 #include "src/store/manager/manager.hpp"
+#include "src/store/script/script.hpp"
 
 namespace clio::store {
 Simulation::Simulation(const RunConfig& config)
@@ -307,7 +308,8 @@ void Simulation::make_durable(Machine& machine) {
 // Messages.
 
 void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std::string, ClientRequest, Reply> content) {
-  run::Network::Fate fate{.delay = 1};
+  constexpr Time kToItselfInScript = 100;  // so that a script that keeps sending to itself does not take a million steps a second
+  run::Network::Fate fate{.delay = config_.protocol->script != nullptr ? kToItselfInScript : 1};
   if (from != to) fate = network_.fate(from, to, now_);
   if (!config_.replay.prompt.empty() && from < machines_.size() && to < machines_.size()) {
     const Replay::Link link{node_at(from), node_at(to), fate.number};
@@ -335,6 +337,8 @@ void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std
   }
   const auto put = [&](MessageUnderWay message, Time delay) {
     message.arrives_at = now_ + delay;
+    bytes_in_flight_ += message.weight();
+    if (config_.protocol->script != nullptr && is_flooded()) fail_for_flood(*config_.protocol->script, node_at(from));
     std::uint64_t place = pool_.size();
     if (free_.empty()) {
       pool_.push_back(std::move(message));
@@ -349,13 +353,25 @@ void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std
   put({from, to, fate.number, false, std::move(content)}, fate.delay);
 }
 
+/// True if the messages in flight need too much memory, or if far more have been sent than any protocol needs.
+bool Simulation::is_flooded() const {
+  constexpr std::uint64_t kBytesInFlightMax = std::uint64_t{256} << 20, kMessagesAtFirst = 100'000, kMessagesOfALink = 10;
+  const std::uint64_t occasions = run_.operations.size() + static_cast<std::uint64_t>(now_ / kMillisecond);
+  return bytes_in_flight_ > kBytesInFlightMax || run_.count.sent > kMessagesAtFirst + kMessagesOfALink * machines_.size() * machines_.size() * occasions;
+}
+
+MessageUnderWay Simulation::take_message(std::uint64_t place) {
+  free_.push_back(place);
+  bytes_in_flight_ -= pool_[place].weight();
+  return std::move(pool_[place]);
+}
+
 void Simulation::arrive(const Event& event) {
   if (event.who < machines_.size()) {
     Machine& machine = machines_[event.who];
     const Node node = node_at(event.who);
     if (machine.protocol != nullptr && !pool_[event.what].is_lost && held_back(machine, event)) return;
-    MessageUnderWay message = std::move(pool_[event.what]);
-    free_.push_back(event.what);
+    const MessageUnderWay message = take_message(event.what);
     const auto* bytes = std::get_if<std::string>(&message.content);
     if (machine.protocol == nullptr || message.is_lost) {
       ++run_.count.lost;
@@ -378,8 +394,7 @@ void Simulation::arrive(const Event& event) {
     }
     return step(node, Received{node_at(message.from), *bytes});
   }
-  MessageUnderWay message = std::move(pool_[event.what]);
-  free_.push_back(event.what);
+  const MessageUnderWay message = take_message(event.what);
   const auto& reply = std::get<Reply>(message.content);
   driver_.answered(now_, node_at(message.from), reply.token, reply.answer);
 }

@@ -51,6 +51,12 @@ struct MessageUnderWay {
   std::variant<std::string, ClientRequest, Reply> content;
   Time arrives_at = 0;
   bool is_lost = false;      ///< its sender has crashed (Fault::lost_to)
+
+  /// The memory that it needs, with its events in the queue and in the trace.
+  [[nodiscard]] std::size_t weight() const {
+    const auto* const bytes = std::get_if<std::string>(&content);
+    return 2048 + (bytes != nullptr ? bytes->size() : 0);
+  }
 };
 
 /// A run in the making (see simulate()).
@@ -63,6 +69,8 @@ class Simulation final : private Driver::World, private run::FaultRunner::Nodes 
   // What happens.
   void handle(const Event& event);
   void arrive(const Event& event);
+  [[nodiscard]] bool is_flooded() const;
+  [[nodiscard]] MessageUnderWay take_message(std::uint64_t place);
 
   // Faults.
   void due(Time at, std::size_t fault, bool begins);
@@ -114,6 +122,7 @@ class Simulation final : private Driver::World, private run::FaultRunner::Nodes 
   std::unique_ptr<Invariants> invariants_;
   std::vector<MessageUnderWay> pool_;
   std::vector<std::uint64_t> free_;
+  std::size_t bytes_in_flight_ = 0;
   Effects effects_;
   // hold_answers: who has applied a write, and up to which version of each key every node has got (or dropped what it had).
   struct Held {

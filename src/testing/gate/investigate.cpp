@@ -23,6 +23,7 @@
 #include "checker/history/user_object.hpp"
 #include "checker/support/ordered_work.hpp"
 #include "src/analysis/draw/sketch.hpp"
+#include "src/store/script/script.hpp"
 #include "src/testing/saved_runs/check_line.hpp"
 #include "src/testing/gate/client_doubts.hpp"
 #include "src/testing/gate/known/known_match.hpp"
@@ -136,6 +137,7 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
   evidence.write(folder + "/" + kSavedRunFile, saved_run_json(saved));
   evidence.write(folder + "/" + kReplayScript, replay_script(title, site.program), true);
 
+  if (const store::Script* const script = one.script()) evidence.write(folder + "/" + script->name, script->text);
   if (subject.reading().object) evidence.write(folder + "/" + object_file(one), subject.reading().object->source());
   if (!run.history || subject.traits().validates) return;
   Question question;

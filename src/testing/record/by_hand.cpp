@@ -28,7 +28,8 @@ std::vector<std::pair<std::string, std::string>> settings_by_hand(const store::R
   for (const std::string_view name : kHandSettings) {
     const Setting& setting = *setting_named(name);
     const bool always = name == "protocol" || name == "nodes" || name == "clients";
-    if (always || setting.get(config) != setting.get(usual)) found.emplace_back(name, setting.get(config));
+    const std::string value = name == "protocol" ? std::string(config.protocol->id) : setting.get(config);
+    if (always || value != setting.get(usual)) found.emplace_back(name, value);
   }
   return found;
 }

@@ -113,6 +113,8 @@ struct TestDescription {
   [[nodiscard]] bool may_wait_longer() const {
     return simulated() && is(kStartedServers) && !given.fixed.contains("liveness") && !given.fixed.contains("recovery-limit");
   }
+  /// Returns the script of the protocol that is tested, or null.
+  [[nodiscard]] const store::Script* script() const { return is(kProtocol) ? std::get<store::Setup>(what).protocol->script : nullptr; }
   /// servers() requires that `what` contains a ServersToRun. of_store() requires that it contains a store::Setup.
   [[nodiscard]] const ServersToRun& servers() const { return std::get<ServersToRun>(what); }
   [[nodiscard]] store::RunConfig of_store() const { return {scenario, std::get<store::Setup>(what)}; }

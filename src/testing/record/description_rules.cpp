@@ -9,6 +9,7 @@
 #include "checker/support/assert.hpp"
 #include "checker/support/listed.hpp"
 #include "src/simulator/runtime/line_patterns.hpp"
+#include "src/store/catalogue/catalogue.hpp"
 #include "src/store/core/entry.hpp"
 #include "src/testing/record/fields.hpp"
 
@@ -33,18 +34,6 @@ constexpr TestMember kTestMembers[] = {
     {.name = "folder", .simulated = kRunByClio, .in_real_time = kRunByClio, .of_subject = false},
     {.name = "trace", .simulated = kRunByClio, .in_real_time = kRunByClio, .of_subject = false},
     {.name = "pcap", .simulated = kStartedServers, .in_real_time = 0, .of_subject = false},
-};
-
-/// Settings that only one protocol looks at.
-constexpr std::pair<std::string_view, std::string_view> kSettingsOfOneProtocol[] = {
-    {"read-quorum", "quorum"},
-    {"write-quorum", "quorum"},
-    {"when", "read-only-replicas"},
-    {"what", "read-only-replicas"},
-    {"time-to-live", "read-only-replicas"},
-    {"concurrent", "causal"},
-    {"approach", "paxos"},
-    {"back-off", "paxos"},
 };
 
 TestMember member_called(std::string_view name) {
@@ -76,9 +65,7 @@ std::span<const TestMember> test_members() { return kTestMembers; }
 
 bool takes(const TestDescription& test, std::string_view name) {
   const auto* const protocol = std::get_if<store::Setup>(&test.what);
-  for (const auto& [setting, id] : kSettingsOfOneProtocol) {
-    if (protocol != nullptr && setting == name) return protocol->protocol->id == id;
-  }
+  if (protocol != nullptr && protocol->protocol != nullptr && store::belongs_to_another(*protocol->protocol, name)) return false;
   if (name == "nodes" && !test.scenario.roles.empty()) return false;
   const TestMember member = member_called(name);
   return test.is(test.simulated() ? member.simulated : member.in_real_time);

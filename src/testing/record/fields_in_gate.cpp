@@ -4,6 +4,7 @@
 #include <boost/algorithm/string/split.hpp>
 
 #include "src/simulator/api/api.hpp"
+#include "src/store/catalogue/catalogue.hpp"
 
 namespace clio {
 namespace {
@@ -137,6 +138,10 @@ nlohmann::ordered_json generated_gate_schema() {
       if (!field.in_gate.empty() && (field.kinds & kind) != 0) parts[definition][std::string(field.name)] = property;
     }
   }
+  GateJson& protocol = parts["protocol"]["protocol"];
+  protocol["description"] = "The name of a protocol of the included store, or the path of a Lua script";
+  for (const store::Entry* entry : store::protocols()) protocol["oneOf"][0]["enum"].push_back(entry->id);
+  protocol["oneOf"].push_back({{"type", "string"}, {"pattern", "[.]lua$"}});
   for (const Setting& setting : settings()) {
     const std::string name(setting.name);
     if (name == "protocol" || name == "seed" || name == "start-seed" || name == "faults") continue;  // the gate sets these itself

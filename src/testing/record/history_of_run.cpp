@@ -51,7 +51,7 @@ run::Coverage coverage_of(const store::RunResult& run, const store::RunConfig& c
 Header header_of(const store::RunConfig& config) {
   Header header;
   header.name = std::string(config.protocol->id) + ", seed " + std::to_string(config.seed);
-  header.about = "clio record " + options_of(config);
+  header.about = "clio record " + options_of(config.protocol->script == nullptr ? config : without_directories(config));
   header.one_clock = true;
   header.version_order = config.workload.version_order;
   header.time_unit.exponent = -6;

@@ -5,6 +5,7 @@
 #include "src/testing/record/scenario_file.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/split.hpp>
 #include <charconv>
 
 #include "checker/history/duration.hpp"
@@ -14,6 +15,7 @@
 #include "src/testing/record/settings.hpp"
 #include "src/simulator/scenario/fault_table.hpp"
 #include "src/store/hand/hand_run.hpp"
+#include "src/store/script/script.hpp"
 
 namespace clio {
 namespace {
@@ -26,7 +28,19 @@ void refuse_swarm(const Setting& setting, const OrderedJson& value, const std::s
   if (setting.name == "faults" && run::names_swarm(setting_text(value, where))) expected(where, value, "a fault list without \"swarm\", because a scenario describes a single run");
 }
 
-void read_settings(const OrderedJson& json, store::RunConfig& config) {
+const store::Entry& script_in(const OrderedJson& lines, const std::string& name) {
+  if (!store::names_script(name)) expected("settings.protocol", name, "the name of the scenario's script, such as \"chain.lua\"");
+  const bool has_lines = lines.is_array() && std::all_of(lines.begin(), lines.end(), [](const OrderedJson& line) { return line.is_string(); });
+  if (!has_lines) expected("script", lines, "an array with the lines of a Lua script");
+  std::string text;
+  for (std::size_t i = 0; i < lines.size(); ++i) text += (i == 0 ? "" : "\n") + lines[i].get<std::string>();
+  const Result<const store::Entry*, std::string> entry = store::script_protocol(name, text);
+  if (!entry) throw WrongMember{entry.error()};
+  return **entry;
+}
+
+/// `script` is null if the scenario contains none.
+void read_settings(const OrderedJson& json, const OrderedJson* script, store::RunConfig& config) {
   Members members(json, "settings");
   // In the table's order: the protocol first, for it decides the defaults of the others.
   for (const Setting& setting : settings()) {
@@ -35,7 +49,8 @@ void read_settings(const OrderedJson& json, store::RunConfig& config) {
     if (value == nullptr && setting.name == "protocol") throw WrongMember{where + " is missing; if the scenario is not for the included store, pass --server, --server-file or --launch"};
     if (value == nullptr) continue;
     refuse_swarm(setting, *value, where);
-    if (const auto wrong = setting.set(config, setting_text(*value, where))) expected(where, *value, *wrong);
+    if (setting.name == "protocol" && script != nullptr) config = default_config(script_in(*script, setting_text(*value, where)));
+    else if (const auto wrong = setting.set(config, setting_text(*value, where))) expected(where, *value, *wrong);
   }
   members.nothing_else();
   if (const auto wrong = contradiction_in(config)) throw WrongMember{"settings: " + *wrong};
@@ -371,7 +386,7 @@ OrderedJson json_of_name(const ScenarioStory& scenario) {
 }
 
 /// Adds the run to `json`, which has the name and the settings.
-std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const run::Scenario& config) {
+std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const run::Scenario& config, const store::Script* script = nullptr) {
   const auto name_of_node = [&](run::Node node) { return config.roles.empty() ? OrderedJson(index(node)) : OrderedJson(node_name(node, config.roles)); };
   for (const run::Role& role : config.roles) json["roles"][role.name] = role.nodes;
   if (config.choices) json["choices"] = *config.choices;
@@ -429,6 +444,7 @@ std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const r
   for (const auto& [model, holds] : scenario.expect) json["expect"][model] = holds;
   if (!scenario.available) json["expect"]["available"] = false;
   if (!scenario.invariants) json["expect"]["invariants"] = false;
+  if (std::vector<std::string> lines; script != nullptr) json["script"] = boost::split(lines, script->text, [](char c) { return c == '\n'; });
   return lines_of(json);
 }
 
@@ -440,7 +456,7 @@ Result<ScenarioFile, std::string> read_scenario(std::string_view text) try {
   ScenarioFile scenario{{.name = members.text("name"), .about = members.text("about")}};
   const OrderedJson* wanted = members.find("settings");
   if (wanted == nullptr) throw WrongMember{"settings is missing"};
-  read_settings(*wanted, scenario.config);
+  read_settings(*wanted, members.find("script"), scenario.config);
   if (const OrderedJson* steps = members.find("steps")) read_steps(*steps, members, scenario);
   read_run(members, scenario, scenario.config, scenario.config.protocol);
   scenario.config.stop_when_broken = scenario.invariants;
@@ -467,7 +483,7 @@ Result<ServersScenario, std::string> read_scenario_of_servers(std::string_view t
 }
 
 std::string scenario_json(const ScenarioFile& scenario) {
-  const store::RunConfig& config = scenario.config;
+  const store::RunConfig config = without_directories(scenario.config);
   OrderedJson json = json_of_name(scenario);
   if (scenario.steps) {
     for (const auto& [name, value] : settings_by_hand(config)) json["settings"][name] = value;
@@ -477,7 +493,7 @@ std::string scenario_json(const ScenarioFile& scenario) {
     const store::RunConfig usual = default_config(*config.protocol);
     for (const Setting& setting : settings()) write_setting(setting, config, usual, json);
   }
-  return text_of_run(std::move(json), scenario, config);
+  return text_of_run(std::move(json), scenario, config, config.protocol->script);
 }
 
 std::string scenario_json(const ServersScenario& scenario) {

@@ -8,12 +8,15 @@
 #include <array>
 #include <limits>
 
+#include "base/json/configuration_text.hpp"
+#include "base/text/shell_word.hpp"
 #include "checker/support/nearest.hpp"
 #include "checker/support/number_text.hpp"
 #include "src/simulator/scenario/fault_table.hpp"
 #include "src/simulator/scenario/time_units.hpp"
 #include "src/simulator/swarm/fault_profile.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/store/script/script.hpp"
 #include "src/support/text/joined.hpp"
 
 namespace clio {
@@ -59,6 +62,17 @@ constexpr std::array<std::pair<std::string_view, store::Approach>, 4> kApproach{
     {{"paxos", store::Approach::paxos}, {"single-acceptor", store::Approach::single_acceptor}, {"accept-first", store::Approach::accept_first}, {"accept-every", store::Approach::accept_every}}};
 constexpr std::array<std::pair<std::string_view, bool>, 2> kYesNo{{{"yes", true}, {"no", false}}};
 
+/// On failure, returns what was expected.
+Result<const store::Entry*, std::string> protocol_called(const std::string& name) {
+  if (const store::Entry* const entry = store::protocol_named(name)) return entry;
+  if (!store::names_script(name)) return Unexpected("one of " + joined(store::protocols(), ", ", &store::Entry::id) + ", or a script such as chain.lua");
+  const Result<std::string, std::string> text = configuration_text(name);
+  if (!text) return Unexpected("a readable file: " + text.error());
+  const Result<const store::Entry*, std::string> entry = store::script_protocol(name, *text);
+  if (!entry) return Unexpected("a valid script: " + entry.error());
+  return entry;
+}
+
 constexpr std::size_t kMany = std::numeric_limits<std::size_t>::max();
 constexpr store::Time kForever = 3600 * store::kSecond;
 
@@ -83,11 +97,12 @@ constexpr std::string_view kSource = kSourceGroup, kRunning = kRunningGroup, kFa
 constexpr SubjectKinds kWithWorkload = kProtocol | kWithClients, kWithFaults = kProtocol | kStartedServers;
 
 const Setting kSettings[] = {
-    {"protocol", "PROTOCOL", kSource, kProtocol, "Run the included store with this protocol", CLIO_READ { return std::string(p.protocol == nullptr ? "" : p.protocol->id); },
+    {"protocol", "PROTOCOL", kSource, kProtocol, "Run the included store with this protocol, or with the Lua script in this file",
+     CLIO_READ { return p.protocol == nullptr ? "" : p.protocol->script != nullptr ? p.protocol->script->path : std::string(p.protocol->id); },
      CLIO_WRITE {
-       const store::Entry* entry = store::protocol_named(text);
-       if (entry == nullptr) return "one of " + joined(store::protocols(), ", ", &store::Entry::id);
-       p = {.protocol = entry, .reads = entry->reads.front()};
+       const Result<const store::Entry*, std::string> entry = protocol_called(std::string(text));
+       if (!entry) return entry.error();
+       p = {.protocol = *entry, .reads = (*entry)->reads.front()};
        return std::nullopt;
      }},
     {"object", "FILE|NAME", kAsked, kWithClients | kCommand, "With --client or --system, the type of object at each key: a name from 'clio models', or a Lua script", CLIO_READ { return c.workload.object; },
@@ -227,6 +242,11 @@ run::Time default_duration(const run::Workload& workload, const run::Scenario& u
   return static_cast<run::Time>(std::min(static_cast<double>(usual.duration) + more, static_cast<double>(kForever)));
 }
 
+RunConfig without_directories(RunConfig config) {
+  config.protocol = &store::without_directories(*config.protocol);
+  return config;
+}
+
 double mean_pause(const run::Workload& workload) {
   return std::max(static_cast<double>(workload.think) * (1 - workload.bursts), static_cast<double>(run::kMillisecond));
 }
@@ -242,7 +262,7 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
     for (const store::Mutant& mutant : protocol.mutants) names.push_back(mutant.name);
     const std::string hint = did_you_mean(config.options.mutant, names);
     const bool known = std::find(names.begin(), names.end(), config.options.mutant) != names.end();
-    if (!known) return name + " has no mutant \"" + config.options.mutant + "\"; " + (hint.empty() ? "its mutants are " + joined(names, ", ") : hint);
+    if (!known) return name + " has no mutant \"" + config.options.mutant + "\"; " + (names.empty() ? "it declares none" : hint.empty() ? "its mutants are " + joined(names, ", ") : hint);
   }
   if (config.workload.cas > 0 && !protocol.cas) return name + " does not support compare-and-set";
   if (!config.workload.object.empty() || !config.workload.is_plain()) return "the included store supports only registers, not other objects, transactions or scans";
@@ -276,7 +296,7 @@ std::string options_of(const RunConfig& config, Seed seed) {
     const bool drawn = seed == Seed::given && (setting.kinds & kProtocol) != 0 && is_drawn(config, setting.name);
     if (value == setting.get(usual) && setting.name != "protocol" && setting.name != "seed" && !drawn) continue;
     if (value.empty() || (setting.name == "seed" && seed == Seed::left_out)) continue;
-    text += (text.empty() ? "--" : " --") + std::string(setting.name) + " " + value;
+    text += (text.empty() ? "--" : " --") + std::string(setting.name) + " " + (setting.name == "protocol" ? shell_quoted(value) : value);
   }
   return text;
 }

@@ -52,6 +52,9 @@ struct Setting {
 /// operations that it takes.
 [[nodiscard]] store::RunConfig default_config(const store::Entry& protocol);
 
+/// Returns the same run, whose script, if it has one, is named without its directories.
+[[nodiscard]] store::RunConfig without_directories(store::RunConfig config);
+
 /// The workload that a client gets where nothing else is asked for.
 [[nodiscard]] run::Scenario default_client_config();
 

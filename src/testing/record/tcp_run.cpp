@@ -17,9 +17,12 @@
 #include <algorithm>
 #include <csignal>
 #include <filesystem>
+#include <fstream>
 #include <istream>
 #include <map>
 
+#include "base/files/temporary.hpp"
+#include "src/store/script/script.hpp"
 #include "src/testing/record/child.hpp"
 #include "src/testing/record/history_of_run.hpp"
 #include "src/testing/record/proxy.hpp"
@@ -54,6 +57,10 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
     std::error_code failed;
     std::filesystem::create_directories(options_.folder, failed);
     if (failed) return Unexpected(options_.folder + ": " + failed.message());
+    if (const Script* const script = config_.protocol->script) {  // it may come from a scenario, or be edited during the run
+      script_folder_.emplace();
+      if (!(std::ofstream(script_file(), std::ios::binary) << script->text << std::flush)) return Unexpected(script_file() + " cannot be written");
+    }
     begin_proxies();
     for (std::size_t i = 0; i < nodes_; ++i) start(i);
     run_until(kStartingMax, [&] { return std::all_of(replicas_.begin(), replicas_.end(), [](const Replica& r) { return r.port != 0; }); });
@@ -150,12 +157,14 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
 
   [[nodiscard]] std::string file(std::size_t node, const char* extension) const { return options_.folder + "/n" + std::to_string(node) + extension; }
 
+  [[nodiscard]] std::string script_file() const { return *script_folder_ / config_.protocol->script->name; }
+
   void start(std::size_t node) {
     std::string peers;
     for (std::size_t to = 0; to < nodes_; ++to) (peers += to == 0 ? "" : ",") += std::to_string(proxies_[node * nodes_ + to]->port());
     std::vector<std::string> arguments{"node", "--self", std::to_string(node), "--peers", peers, "--disk", file(node, ".sqlite")};
     for (const Setting& setting : settings()) {
-      const std::string value = setting.get(config_);
+      const std::string value = setting.name == "protocol" && script_folder_ ? script_file() : setting.get(config_);
       if (!value.empty()) arguments.insert(arguments.end(), {"--" + std::string(setting.name), value});
     }
     replicas_[node].told = replicas_[node].member;
@@ -180,6 +189,9 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
       }
       replicas_[node].port = static_cast<std::uint16_t>(port);
       wish(node, replicas_[node].member);  // it may have changed meanwhile
+      output->descriptor.async_wait(asio::posix::descriptor_base::wait_read, [this, node, output](boost::system::error_code ended) {
+        if (!ended && replicas_[node].output == output) wrong_ = "n" + std::to_string(node) + " exited";  // it prints nothing more
+      });
     });
     trace({.at = now(), .what = TraceEvent::What::started, .node = node_at(node)});
   }
@@ -228,6 +240,10 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
 
   void ask(Session session, Node node, const ClientRequest& request) override {
     trace({.at = now(), .what = TraceEvent::What::asked, .node = node, .token = request.token, .text = text_of(request.command)});
+    for (const Node other : NodeSet::first(config_.protocol->script != nullptr ? config_.nodes : 0).without(node)) {  // any node may reply
+      const Line& line = sessions_[index(session)][index(other)];
+      if (!line.connection && !line.connecting) connect(session, other);
+    }
     Line& line = sessions_[index(session)][index(node)];
     if (line.connection) return line.connection->send(FrameKind::request, wire::encode(request));
     line.waiting = wire::encode(request);
@@ -241,12 +257,13 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
     socket->async_connect({asio::ip::address_v4::loopback(), replicas_[index(node)].port}, [this, session, node, socket](boost::system::error_code error) {
       Line& opened = sessions_[index(session)][index(node)];
       opened.connecting = false;
+      const std::string request = std::exchange(opened.waiting, {});
       if (error) return;  // the session asks again after its time-out
       opened.connection = std::make_shared<Connection>(std::move(*socket));
       opened.connection->start([this, node](const Frame& frame) { answer(node, frame); },
                                [this, session, node](const std::string&) { sessions_[index(session)][index(node)].connection.reset(); });
       opened.connection->send(FrameKind::hello, wire::encode(Hello{.client = true, .id = static_cast<std::uint32_t>(index(session))}));
-      opened.connection->send(FrameKind::request, opened.waiting);
+      if (!request.empty()) opened.connection->send(FrameKind::request, request);
     });
   }
 
@@ -285,6 +302,7 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
   Network network_;
   FaultRunner faults_{run_.schedule, network_, *this};
   std::string wrong_;
+  std::optional<TemporaryFolder> script_folder_;
   Time began_ = 0;
   std::unique_ptr<Protocol> describer_;
   asio::io_context io_{1};

@@ -8,6 +8,7 @@
 #include "base/json/shallow_json.hpp"
 #include "base/text/shell_word.hpp"
 #include "src/migrations/saved_run.hpp"
+#include "src/store/script/script.hpp"
 #include "src/support/text/request_text.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/testing/record/description_json.hpp"
@@ -100,6 +101,7 @@ SavedRun saved_run_of(const run::Subject& subject, const run::Scenario& scenario
     servers->translation.clear();
     servers->image_ids.clear();
   }
+  if (auto* const setup = std::get_if<store::Setup>(&test.what)) setup->protocol = &store::without_directories(*setup->protocol);
   SavedRun saved{.mode = mode, .test = without_passwords(test), .seed = scenario.seed};
   saved.hides_password = description_json(saved.test) != description_json(test);
   if (scenario.plan) saved.scenario = subject.file_of(scenario);
@@ -145,12 +147,14 @@ std::string OpenedRun::obstacle() const {
 OpenedRun open_saved_run(const fs::path& folder, const FindTest& find_test) try {
   nlohmann::json meta = parse_shallow<nlohmann::json>(run::file_text(folder / "meta.json"), nullptr, false);
   if (!meta.is_object()) meta = nlohmann::json::object();
-  const nlohmann::json json = current_json(folder, meta);
+  nlohmann::json json = current_json(folder, meta);
   OpenedRun saved{json.get<SavedRun>(), fs::canonical(folder), meta.value("program", "not recorded")};
   if (saved.failure.identity == SavedFailure::Identity::model) (void)nlohmann::json(saved.failure.key).get<const Model*>();
 
   saved.project = present_project(saved);
   if (fs::is_directory(saved.project)) fs::current_path(saved.project);
+  const nlohmann::json::json_pointer protocol("/test/settings/protocol");
+  if (const std::string name = json.value(protocol, ""); store::names_script(name)) json[protocol] = (saved.folder / name).string();
   saved.test = description_in(json.at("test"));
   if (saved.hides_password && meta.contains("secrets_in")) {
     if (const auto original = find_test(meta["secrets_in"], meta.at("case"))) restore_passwords(saved.test, *original);

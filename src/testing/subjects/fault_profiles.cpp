@@ -49,7 +49,7 @@ std::optional<Swarm::Episodes> episodes_for(const TestDescription& test) {
   if (std::ranges::none_of(kModelsOfStickyClients, is_asked) && std::ranges::none_of(kSessionGuarantees, is_asked)) return std::nullopt;
   if (std::ranges::any_of(std::array{"read-ratio", "think", "bursts", "skew", "rotate-keys", "one-writer"}, is_given)) return std::nullopt;
   if (!test.simulated() || !swarm.permits_episodes()) return std::nullopt;
-  if (test.is(kProtocol)) return Swarm::Episodes::moving;  // its sessions fail over anyway
+  if (test.is(kProtocol)) return never_fails_over(test.of_store()) ? Swarm::Episodes::sticky : Swarm::Episodes::moving;
   const std::string& api = test.servers().api;
   const bool moves = !api.empty() && api::api_in(Members(parsed(api), "api"), api::Rules::optional).reads == api::Readers::any;
   return moves ? Swarm::Episodes::moving : Swarm::Episodes::sticky;

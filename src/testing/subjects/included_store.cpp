@@ -6,6 +6,7 @@
 #include "adapters/formats/native/native.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/parts.hpp"
+#include "checker/history/user_object.hpp"
 #include "checker/support/assert.hpp"
 #include "src/testing/record/expectations.hpp"
 #include "src/testing/record/history_of_run.hpp"
@@ -94,7 +95,7 @@ RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
   return record;
 }
 
-RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) const {
+RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) const try {
   store::RunConfig config = profiles_.of(scenario).of_store();
   config.trace = site.keep == Site::Keep::everything;
   const store::RunResult made = store::simulate(config);
@@ -127,6 +128,8 @@ RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) c
   record.healed_at = healed_at(made, config) + 1;
   record.findings = findings_of_store(made);
   return record;
+} catch (const UserObjectError& error) {
+  return RunRecord::unfinished(Grade::not_run, error.what());
 }
 
 RunRecord IncludedStore::stored(const std::filesystem::path& history, const Reading& reading) const {
@@ -144,7 +147,8 @@ Subject::Description IncludedStore::describe(std::optional<std::uint64_t> seed) 
 }
 
 std::optional<Cause> IncludedStore::cause(const Scenario& scenario, const History& history, const Model& model,
-                                          const Counterexample& counterexample, const std::function<bool(const History&)>& violates) const {
+                                          const Counterexample& counterexample, const std::function<bool(const History&)>& violates) const
+    try {
   store::RunConfig config = profiles_.of(scenario).of_store();
   config.trace = true;
   const store::RunResult run = store::simulate(config);
@@ -152,6 +156,8 @@ std::optional<Cause> IncludedStore::cause(const Scenario& scenario, const Histor
   return cause_of(config, run, history, model, counterexample, [&](const store::RunConfig& changed, const store::RunResult& made) {
     return violates(with_bound(history_of(made, changed, header_of(changed)), reading().staleness));
   });
+} catch (const UserObjectError&) {  // a script has failed in one of the changed runs
+  return std::nullopt;
 }
 
 }  // namespace clio::run

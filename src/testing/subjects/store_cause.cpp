@@ -182,9 +182,18 @@ class CauseSearch {
     switch (protocol.synchronously) {
       case store::Synchronously::always: return std::nullopt;
       case store::Synchronously::by_waiting: changed.options.wait_for = changed.nodes - 1; return changed;
-      case store::Synchronously::by_holding: changed.replay.hold_answers = true; return changed;
+      case store::Synchronously::by_holding: changed.replay.hold_answers = true; return notes_its_writes(changed) ? std::optional(changed) : std::nullopt;
     }
     return std::nullopt;
+  }
+
+  /// If a script does not call applied() at every node, no held answer is ever released, and any run would pass.
+  [[nodiscard]] static bool notes_its_writes(RunConfig holding) {
+    if (holding.protocol->script == nullptr) return true;
+    holding.faults = {};
+    holding.schedule.emplace();
+    holding.plan = Plan{{.operation = Operation::write, .value = 1}};
+    return store::simulate(holding).operations.front().status == store::Completed::Status::ok;
   }
 
   void replay() {

@@ -1,6 +1,7 @@
 #include "tests/analysis/report/json_schema.hpp"
 
 #include <algorithm>
+#include <regex>
 #include <set>
 
 namespace clio::test {
@@ -52,7 +53,7 @@ std::string one_of_violation(const Json& document, const Json& choices, const Js
 std::string schema_violation(const Json& document, const Json& schema, const Json& value, const std::string& place) {
   static const std::set<std::string> kKnown{"$schema", "$defs", "title",      "description",          "oneOf", "$ref",     "type",
                                             "const",   "enum",  "properties", "additionalProperties", "items", "minItems", "minimum",
-                                            "maximum", "required"};
+                                            "maximum", "required", "pattern"};
   for (const auto& [keyword, unused] : schema.items()) {
     if (!kKnown.contains(keyword)) return "the schema's keyword " + keyword + " is not checked here";
   }
@@ -67,6 +68,8 @@ std::string schema_violation(const Json& document, const Json& schema, const Jso
   if (schema.contains("enum") && std::find(schema["enum"].begin(), schema["enum"].end(), value) == schema["enum"].end()) {
     return place + " is " + value.dump() + ", which is none of " + schema["enum"].dump();
   }
+  if (schema.contains("pattern") && !std::regex_search(value.get<std::string>(), std::regex(schema["pattern"].get<std::string>())))
+    return place + " is " + value.dump() + ", which does not match " + schema["pattern"].dump();
   if (schema.contains("minimum") && value < schema["minimum"]) return place + " is below " + schema["minimum"].dump();
   if (schema.contains("maximum") && value > schema["maximum"]) return place + " is above " + schema["maximum"].dump();
   if (value.is_object()) return object_violation(document, schema, value, place);

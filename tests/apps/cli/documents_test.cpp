@@ -114,9 +114,10 @@ TEST_P(Documents, ShowWhatTheProgramDoes) {
 }
 
 INSTANTIATE_TEST_SUITE_P(All, Documents,
-                         testing::Values("README.md", "docs/usage.md", "docs/models.md", "docs/store.md", "docs/own-server.md",
-                                         "docs/maelstrom.md", "docs/gate.md", "docs/try.md", "docs/runs.md", "docs/known.md",
-                                         "docs/objects.md", "docs/version-order.md", "docs/certificates.md", "docs/differences.md"),
+                         testing::Values("README.md", "docs/usage.md", "docs/models.md", "docs/store.md", "docs/protocols.md",
+                                         "docs/own-server.md", "docs/maelstrom.md", "docs/gate.md", "docs/try.md", "docs/runs.md",
+                                         "docs/known.md", "docs/objects.md", "docs/version-order.md", "docs/certificates.md",
+                                         "docs/differences.md"),
                          [](const auto& param) { return replaced(fs::path(param.param).stem().string(), "-", "_"); });
 
 }  // namespace

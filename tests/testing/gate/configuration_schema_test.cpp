@@ -59,7 +59,7 @@ TEST(GateSchema, ListsTheModelsAndProtocolsThatThereAre) {
   for (const Model* model : catalogue()) models.emplace_back(model->id);
   for (const store::Entry* entry : store::protocols()) protocols.emplace_back(entry->id);
   EXPECT_EQ(configuration_schema()["$defs"]["model"]["enum"].get<std::vector<std::string>>(), models);
-  EXPECT_EQ(configuration_schema()["$defs"]["protocol"]["properties"]["protocol"]["enum"].get<std::vector<std::string>>(), protocols);
+  EXPECT_EQ(configuration_schema()["$defs"]["protocol"]["properties"]["protocol"]["oneOf"][0]["enum"].get<std::vector<std::string>>(), protocols);
 }
 
 /// Every configuration in the repository: the examples of the documents and those of this test.
@@ -79,12 +79,15 @@ std::vector<fs::path> configurations() {
 TEST(GateSchema, FitsEveryConfigurationOfTheRepository) {
   const std::vector<fs::path> all = configurations();
   EXPECT_GE(all.size(), 2u);
+  const fs::path before = fs::current_path();
   for (const fs::path& path : all) {
     const std::string text = contents(path);
+    fs::current_path(path.parent_path());  // a gate names its script from there
     EXPECT_EQ(configuration_wrong(text), "") << path;
     const Result<Config, std::string> config = read_config(text);
     EXPECT_TRUE(config) << path << ": " << config.error();
   }
+  fs::current_path(before);
 }
 
 TEST(GateSchema, TakesEverySettingThatTheReaderTakes) {

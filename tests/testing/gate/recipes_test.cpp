@@ -28,12 +28,14 @@ void expect_usable_gate(const std::filesystem::path& file, const std::string& pa
 
 TEST(ShippedRecipes, HaveTwoGatesOfSwarmsThatTheirPagesDescribe) {
   std::size_t recipes = 0;
+  const std::filesystem::path before = std::filesystem::current_path();
   for (const std::filesystem::path& folder : std::filesystem::directory_iterator(clio::test::source_dir() + "/recipes")) {
     if (!exists(folder / Recipe::kFile)) continue;
     ++recipes;
     const Result<Recipe, std::string> recipe = read_recipe(folder);
     ASSERT_TRUE(recipe) << recipe.error();
     const std::string page = run::file_text(folder / "README.md");
+    std::filesystem::current_path(folder);  // a gate names its script from there
     expect_usable_gate(folder / Recipe::kPromises, page);
     const bool knows_losses = !recipe->name().starts_with("starter-") && !recipe->name().ends_with("-upgrade");
     if (knows_losses || exists(folder / Recipe::kLosses)) expect_usable_gate(folder / Recipe::kLosses, page);
@@ -43,7 +45,8 @@ TEST(ShippedRecipes, HaveTwoGatesOfSwarmsThatTheirPagesDescribe) {
         launch_of_file({.server_file = folder / "servers.json"}, roles.empty() ? 3 : nodes_in(roles), roles);
     EXPECT_TRUE(launch) << launch.error();
   }
-  EXPECT_EQ(recipes, 22U);
+  std::filesystem::current_path(before);
+  EXPECT_EQ(recipes, 25U);
 }
 
 }  // namespace

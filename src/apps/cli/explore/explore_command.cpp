@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <map>
 #include <ostream>
+#include <sstream>
 
 #include "base/text/shell_word.hpp"
 #include "checker/check.hpp"
@@ -18,6 +19,7 @@
 #include "src/simulator/runtime/stop_on_signal.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/store/hand/hand_run.hpp"
+#include "src/store/script/script.hpp"
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
@@ -35,6 +37,7 @@ Examples:
   clio explore --protocol paxos --approach accept-every   find a bug in a flawed protocol
   clio explore --protocol quorum --operations W,RR --mutant no-read-write-back
   clio explore --protocol causal --mutant dropped-dependency-check
+  clio explore --protocol chain.lua -m sequential         check a protocol of your own
   clio explore --protocol async-primary-backup -o lost.json
   clio record --scenario lost.json                        replay the failing schedule
 
@@ -47,37 +50,33 @@ Exit status:
 
 constexpr std::size_t kExploredOperationsMax = 12;
 
+std::vector<const store::Entry*> explorable_entries() {
+  std::vector<const store::Entry*> entries;
+  std::ranges::copy_if(store::protocols(), std::back_inserter(entries), [](const store::Entry* one) { return one->by_hand.has_value(); });
+  return entries;
+}
+
 std::vector<std::string_view> explorable_protocols() {
   std::vector<std::string_view> ids;
-  for (const store::Entry* protocol : store::protocols()) {
-    if (protocol->by_hand) ids.push_back(protocol->id);
-  }
+  for (const store::Entry* protocol : explorable_entries()) ids.push_back(protocol->id);
   return ids;
+}
+
+/// Describes a default that a member of ByHand holds.
+template <class Member>
+std::string explored_default(Member store::ByHand::*member) {
+  const auto text = [&](const store::ByHand& usual) { return (std::ostringstream() << usual.*member).str(); };
+  return defaults_of_protocols(explorable_entries(), text({}),
+                               [&](const store::Entry& one) { return text(one.by_hand.value_or(store::ByHand())); });
 }
 
 /// Whether an option changes anything for this protocol. One that does not is refused, so that nobody believes that it was tried.
 bool option_matters_to(const store::Entry& protocol, std::string_view name) {
-  if (name == "approach" || name == "back-off" || name == "proposers") return decides_once(protocol);
-  if (name == "read-quorum" || name == "write-quorum") return protocol.id == "quorum";
+  if (store::belongs_to_another(protocol, name)) return false;
+  if (name == "proposers") return decides_once(protocol);
   if (name == "wait-for") return protocol.synchronously == store::Synchronously::by_waiting;
   if (name == "members-min" || name == "waits" || name == "isolations") return protocol.managed;
   return true;
-}
-
-/// The defaults that depend on the protocol.
-struct UsualSearch {
-  std::string operations;
-  std::string models = "linearizable";
-  std::size_t timeouts = 1;
-};
-
-UsualSearch usual_search(const store::Entry& protocol) {
-  if (decides_once(protocol)) return {.operations = "W,W"};
-  if (protocol.managed) return {.operations = "WR,R"};
-  // The timers of the other protocols mainly send messages again, and the search duplicates every message anyway.
-  if (protocol.id == "quorum") return {.operations = "W,RR", .timeouts = 0};
-  // Two writes of k0 conflict. The write of k1 may depend on both, and the last client reads this chain, newest first.
-  return {.operations = "W0,W0R0W1,R1R0", .models = "causal-convergent", .timeouts = 0};
 }
 
 /// Returns the read policy to explore if the user names none: at the primary if there is one, else the policy that exposes the bug.
@@ -152,7 +151,7 @@ class ExploreCommand final : public Command {
     add_settings();
     command_.add_option("-m,--model", models_, "The models that the clients' history must satisfy, separated by commas")
         ->type_name("MODEL")
-        ->default_str("causal-convergent for causal; else linearizable");
+        ->default_str("the guarantees of a script; " + explored_default(&store::ByHand::models));
     command_.add_option("-o,--out", out_, "Write the failing schedule to this scenario file; - is standard output")->type_name("OUT");
     command_.add_flag("--json", json_, "Print one line of JSON");
     colour_.add(command_);
@@ -181,7 +180,9 @@ class ExploreCommand final : public Command {
       console.err << exploration_text(request, explored, Palette());
     } else {
       console.out << exploration_text(request, explored, colour_.palette(console));
-      if (writes) console.out << "  or replay it with: clio record --scenario " << shell_quoted(out_) << '\n';
+      if (writes)
+        console.out << (request.config.protocol->script != nullptr ? "  Replay it with: " : "  or replay it with: ")
+                    << "clio record --scenario " << shell_quoted(out_) << '\n';
       if (out != nullptr && !writes) console.out << "  " << out_ << " was not written, because no failing schedule was found.\n";
     }
     if (explored.failure) return ExitStatus::violated;
@@ -196,7 +197,7 @@ class ExploreCommand final : public Command {
       if (name != "clients") add_setting(command_, *setting_named(name), settings_[std::string(name)]);
     }
     command_.get_option("--protocol")
-        ->description("The protocol to explore")
+        ->description("The protocol to explore, or a Lua script")
         ->type_name(joined(explorable_protocols(), "|"))
         ->group("Options");
     command_.get_option("--nodes")->group("Options");
@@ -206,14 +207,15 @@ class ExploreCommand final : public Command {
   }
 
   void add_bounds() {
-    CLI::Option* operations = command_
-                                  .add_option("--operations", operations_,
-                                              "The operations of each client, where W is a write or proposal and R is a read. Separate "
-                                              "clients with commas: W,RR means that one client writes and another reads twice. For causal, "
-                                              "a digit after the letter selects key 0 or 1")
-                                  ->type_name("LIST")
-                                  ->default_str("W,W for paxos; W,RR for quorum; W0,W0R0W1,R1R0 for causal; else WR,R")
-                                  ->group(kBounds);
+    CLI::Option* operations =
+        command_
+            .add_option("--operations", operations_,
+                        "The operations of each client, where W is a write or proposal and R is a read. Separate "
+                        "clients with commas: W,RR means that one client writes and another reads twice. With two keys, "
+                        "a digit after the letter selects key 0 or 1")
+            ->type_name("LIST")
+            ->default_str(explored_default(&store::ByHand::operations))
+            ->group(kBounds);
     command_.add_option("--proposers", proposers_, "For paxos, the number of clients. Each proposes one value")
         ->type_name("N")
         ->check(CLI::Range(1, static_cast<int>(store::kHandClientsMax)).description(""))
@@ -229,7 +231,7 @@ class ExploreCommand final : public Command {
     };
     add("--crashes", bounds_.crashes, 0, 9, "Maximum number of crashes; a crashed node may restart or stay down");
     add("--timeouts", bounds_.timeouts, 0, 9, "Maximum number of timeouts in a schedule. A timeout that changes nothing is not counted");
-    command_.get_option("--timeouts")->default_str("0 for quorum and causal; else " + std::to_string(bounds_.timeouts));
+    command_.get_option("--timeouts")->default_str(explored_default(&store::ByHand::timeouts));
     add("--waits", bounds_.waits, 0, 9,
         "For protocols with a membership manager, how many times the manager's timeout may expire, which lets it detect and replace failed "
         "nodes");
@@ -241,15 +243,17 @@ class ExploreCommand final : public Command {
   [[nodiscard]] store::RunConfig asked_config() const {
     const std::string& id = settings_.at("protocol");
     const std::vector<std::string_view> known = explorable_protocols();
-    if (id.empty()) throw UsageError("--protocol is missing; expected " + listed(known, "or"));
-    const store::Entry* protocol = store::protocol_named(id);
-    if (protocol == nullptr) throw UsageError("--protocol is \"" + id + "\"; " + expected_word(id, known));
+    if (id.empty()) throw UsageError("--protocol is missing; expected " + joined(known, ", ") + " or a Lua script");
+    if (store::protocol_named(id) == nullptr && !store::names_script(id))
+      throw UsageError("--protocol is \"" + id + "\"; " + expected_word(id, known));
+    store::RunConfig config;
+    set_asked(config, *setting_named("protocol"), id);
+    const store::Entry* const protocol = config.protocol;
     if (!protocol->by_hand) throw UsageError("the protocol " + id + " cannot be explored; choose " + listed(known, "or"));
     for (const CLI::Option* option : command_.get_options()) {
       if (option->count() > 0 && !option_matters_to(*protocol, option->get_single_name()))
         throw UsageError(option->get_name() + " does not apply to " + id + "; omit it");
     }
-    store::RunConfig config = default_config(*protocol);
     for (const auto& [name, value] : settings_) {
       if (name != "protocol" && !value.empty()) set_asked(config, *setting_named(name), value);
     }
@@ -261,9 +265,11 @@ class ExploreCommand final : public Command {
   [[nodiscard]] ExploreRequest asked() const {
     ExploreRequest request{.config = asked_config(), .bounds = bounds_, .models = {}};
     const store::Entry& protocol = *request.config.protocol;
-    const UsualSearch usual = usual_search(protocol);
-    request.models = models_named({command_.count("--model") > 0 ? models_ : usual.models});
-    std::string operations = command_.count("--operations") > 0 ? operations_ : usual.operations;
+    const store::ByHand usual = protocol.by_hand.value_or(store::ByHand());
+    if (command_.count("--model") == 0 && usual.models.empty())
+      throw UsageError(std::string(protocol.id) + " guarantees no model that can be explored; choose one with -m");
+    request.models = models_named({command_.count("--model") > 0 ? models_ : std::string(usual.models)});
+    std::string operations = command_.count("--operations") > 0 ? operations_ : std::string(usual.operations);
     if (proposers_ > 0) operations = joined(std::vector<std::string>(proposers_, "W"), ",");
     request.bounds.clients = operations_of_clients(operations, protocol);
     if (command_.count("--timeouts") == 0) request.bounds.timeouts = usual.timeouts;

@@ -59,6 +59,7 @@ std::string explored_bounds(const ExploreRequest& request) {
 std::string explored_without_failure(const ExploreRequest& request, const store::Exploration& search) {
   const store::Entry& protocol = *request.config.protocol;
   std::vector<std::string> checked{"the clients' history satisfies " + listed_ids(request.models)};
+  if (protocol.script != nullptr && protocol.invariants(request.config.protocol_options())) checked.emplace_back("the invariant holds");
   if (decides_once(protocol)) checked.emplace_back("at most one value is decided");
   if (!store::may_wait_for_one_node(protocol)) checked.emplace_back("no client appears to be stuck while a majority is running");
   std::string text = explore_paragraph("Checked in every state: " + listed(checked) + ".");
@@ -85,6 +86,8 @@ std::string explored_failure(const FailingSchedule& failure, const Palette& pale
       text += explore_paragraph("The clients' history so far satisfies " + std::string(verdict.model->id) + ".");
     }
   }
+  if (failure.scenario.config.protocol->script != nullptr)
+    return text + "\n  To step through this schedule, save it with -o, and open that file in the playground.\n";
   return text + "\n  Step through this schedule in the playground:\n    clio.html" + explored_link(failure.scenario) + '\n';
 }
 
@@ -109,8 +112,8 @@ nlohmann::ordered_json explored_bounds_json(const ExploreRequest& request) {
 nlohmann::ordered_json explored_failure_json(const FailingSchedule& failure, store::Exploration::End end) {
   using End = store::Exploration::End;
   nlohmann::ordered_json json;
-  json["kind"] = end == End::violated ? "model" : end == End::disagreed ? "agreement" : "stuck";
-  json["explanation"] = end == End::disagreed ? failure.broken : failure.stuck;
+  json["kind"] = end == End::violated ? "model" : end == End::disagreed ? "agreement" : end == End::broken ? "invariant" : "stuck";
+  json["explanation"] = end == End::disagreed || end == End::broken ? failure.broken : failure.stuck;
   for (const Verdict& verdict : failure.verdicts) {
     if (end != End::violated || !verdict.counterexample) continue;
     json["model"] = verdict.model->id;
@@ -119,7 +122,7 @@ nlohmann::ordered_json explored_failure_json(const FailingSchedule& failure, sto
   }
   json["story"] = failure.story;
   json["scenario"] = nlohmann::ordered_json::parse(scenario_json(failure.scenario));
-  json["link"] = explored_link(failure.scenario);
+  if (failure.scenario.config.protocol->script == nullptr) json["link"] = explored_link(failure.scenario);
   return json;
 }
 
@@ -132,7 +135,9 @@ std::string exploration_text(const ExploreRequest& request, const Explored& expl
   if (explored.failure) text += palette.bad(explored.failure->what);
   if (answer == Answer::satisfied) text += palette.good("no schedule within the bounds fails");
   if (answer == Answer::unknown) text += palette.doubtful("unknown");
-  const char* nodes = store::clients_stay(request.config) ? "Each may choose any node, and stays there." : "They may contact any node.";
+  const char* const staying = request.config.protocol->any_writer ? "Each may choose any node, and stays there."
+                                                                  : "They may write at any node, but each reads at only one.";
+  const char* const nodes = store::clients_stay(request.config) ? staying : "They may contact any node.";
   text += '\n' + explore_paragraph("Clients: " + explored_clients(request) + ". " + nodes);
   text += explore_paragraph("Bounds: " + explored_bounds(request));
   text += explore_paragraph("Searched: " + counted(search.states, "state") + " and " + counted(search.histories, "history") + " in " +

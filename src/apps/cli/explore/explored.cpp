@@ -28,6 +28,7 @@ std::string failure_shown(SearchEnd end, const FailingSchedule& replay) {
   const Verdict* violated = first_with_answer(replay.verdicts, Answer::violated);
   if (end == SearchEnd::violated && violated != nullptr) return std::string(violated->model->id) + " is violated";
   if (end == SearchEnd::disagreed && !replay.broken.empty()) return "two values are decided";
+  if (end == SearchEnd::broken && !replay.broken.empty()) return "the invariant is broken";
   if (end == SearchEnd::stuck && !replay.stuck.empty()) return "a client waits for ever";
   return {};
 }

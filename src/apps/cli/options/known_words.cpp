@@ -7,6 +7,7 @@
 #include "src/apps/cli/command.hpp"
 #include "src/simulator/scenario/fault_table.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/store/script/script.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio {
@@ -44,7 +45,7 @@ void set_asked(store::RunConfig& config, const Setting& setting, const std::stri
 
 void refuse_value_of(const Setting& setting, const std::string& value, const std::string& expected) {
   std::vector<std::string_view> known = words_of_type(setting.type);
-  if (setting.name == "protocol") {
+  if (setting.name == "protocol" && !store::names_script(value)) {
     for (const store::Entry* protocol : store::protocols()) known.push_back(protocol->id);
   }
   const std::string hint = setting.name == "faults" ? hint_for_faults(value) : did_you_mean(value, known);

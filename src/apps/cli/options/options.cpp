@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <limits>
+#include <map>
 #include <thread>
 
 #include "adapters/load/folder_contents.hpp"
@@ -104,12 +105,22 @@ CLI::Option* add_choice(CLI::App& command, const std::string& name, std::string&
   return command.add_option(name, value, description)->type_name(joined(choices, "|"))->check(check);
 }
 
+std::string defaults_of_protocols(std::span<const store::Entry* const> protocols, const std::string& usual,
+                                  const std::function<std::string(const store::Entry&)>& default_of) {
+  std::map<std::string, std::vector<std::string_view>> ids;
+  for (const store::Entry* protocol : protocols) ids[default_of(*protocol)].push_back(protocol->id);
+  ids.erase(usual);
+  std::string text;
+  for (const auto& [value, some] : ids) text += value + " for " + listed(some) + "; ";
+  return text + "else " + usual;
+}
+
 CLI::Option* add_setting(CLI::App& command, const Setting& setting, std::string& value) {
   CLI::Option* option = command.add_option("--" + std::string(setting.name), value, std::string(setting.about))->group(std::string(setting.group));
   if (setting.name == "protocol") return option->type_name(joined(store::protocols(), "|", &store::Entry::id))->option_text("PROTOCOL");
   option->type_name(std::string(setting.type));
   if (setting.type == "US") option->option_text("TIME");
-  if (setting.name == "reads") return option->option_text("POLICY")->default_str("'sticky' for causal and async-primary-backup; 'quorum' for quorum, paxos, multi-paxos, etcd and zookeeper; else 'primary'");
+  if (setting.name == "reads") return option->option_text("POLICY")->default_str("'quorum' for etcd and zookeeper; " + defaults_of_protocols(store::protocols(), "'primary'", [](const store::Entry& one) { return "'" + std::string(name_of(one.reads.front())) + "'"; }));
   return option->default_str(shown_in_help(setting, setting.get(default_config(*store::protocols().front()))));
 }
 

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -90,7 +92,13 @@ class ColourOption {
 CLI::Option* add_choice(CLI::App& command, const std::string& name, std::string& value, const std::vector<std::string>& choices,
                         const std::string& description);
 
+namespace store {
+struct Entry;
+}
 struct Setting;
+/// Describes a default that depends on the protocol: "W,W for paxos; else WR,R".
+[[nodiscard]] std::string defaults_of_protocols(std::span<const store::Entry* const> protocols, const std::string& usual,
+                                                const std::function<std::string(const store::Entry&)>& default_of);
 /// Adds the option for a setting of the store, with its default. `value` stays empty unless the option is given.
 CLI::Option* add_setting(CLI::App& command, const Setting& setting, std::string& value);
 /// A setting's value as a default in the help. A time gets its largest whole unit, as in "200ms".

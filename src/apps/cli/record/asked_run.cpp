@@ -12,6 +12,7 @@
 #include "src/apps/cli/record/record_output.hpp"
 #include "src/simulator/servers/run_secrets.hpp"
 #include "src/simulator/servers/server_file.hpp"
+#include "src/store/script/script.hpp"
 #include "src/support/text/server_urls.hpp"
 #include "src/testing/record/description_rules.hpp"
 #include "src/testing/record/replay_options.hpp"
@@ -127,12 +128,28 @@ void read_asked_scenario(AskedRun& asked) {
   if (std::string& reads = std::get<ServersToRun>(test.what).reads; reads.empty()) reads = file.reads;
 }
 
+/// Runs a scenario with another version of its script, such as one that is meant to fix the scenario's failure.
+void replace_script(TestDescription& test, const Setting& protocol, const std::string& path) {
+  store::RunConfig other;
+  set_asked(other, protocol, path);
+  auto& setup = std::get<store::Setup>(test.what);
+  if (other.protocol->managed != setup.protocol->managed)
+    throw UsageError(path + " cannot replace the scenario's script, because only one of the two uses the manager");
+  setup.protocol = other.protocol;
+  setup.reads = other.reads;
+}
+
 void set_asked_settings(const RecordRequest& request, TestDescription& test) {
   for (const Setting& setting : settings()) {
     const std::string& value = request.setting(setting.name);
     // The included store has always taken every setting that changes nothing, and ignored this one.
     if (value.empty() || (test.is(kProtocol) && setting.name == "transactions")) continue;
     if (!test.is(kProtocol)) refuse_unless_taken(test, setting.name);
+    const bool replaces_script = setting.name == "protocol" && !request.scenario.empty() && test.script() != nullptr;
+    if (replaces_script && store::names_script(value)) {
+      replace_script(test, setting, value);
+      continue;
+    }
     if (!request.scenario.empty()) refuse_change_of_scenario(setting.name);
     set_option(test, setting, value);
   }

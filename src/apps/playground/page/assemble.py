@@ -4,6 +4,7 @@ MODULE.js defines ClioModule, and MODULE.wasm beside it is the checker. Both go 
 The policy names the hashes of the one style and the one script, so nothing else on the page can run."""
 
 import base64
+import glob
 import gzip
 import hashlib
 import json
@@ -16,7 +17,7 @@ PAGE = os.path.dirname(os.path.abspath(__file__))
 SOURCE = os.path.normpath(os.path.join(PAGE, "..", "..", "..", ".."))
 REPORT = os.path.join(SOURCE, "src", "analysis", "report", "html", "assets")
 LECTURE = os.path.join(SOURCE, "histories", "lecture")
-SCRIPTS = ["notation", "checker", "editor", "exercises", "goals", "address", "play_page", "store_exercises", "store_settings", "store_run", "store_scene", "store", "playground"]
+SCRIPTS = ["notation", "checker", "editor", "exercises", "goals", "address", "play_page", "store_exercises", "store_settings", "store_script", "store_run", "store_scene", "store", "playground"]
 # The lecture's topics in their order, by how the files' names begin.
 TOPICS = {"read_only": "Read-only replicas", "causal": "Causal consistency", "remote_write": "Remote-write protocol", "async": "Asynchronous replication", "": "Quorums and consensus"}
 
@@ -66,6 +67,11 @@ def lecture() -> list[dict[str, str]]:
     return sorted(histories, key=lambda one: list(TOPICS.values()).index(one["topic"]))
 
 
+def example_scripts() -> dict[str, str]:
+    """The protocols in Lua that ship as recipes, by their files' names."""
+    return {os.path.basename(path): text_of(path) for path in sorted(glob.glob(os.path.join(glob.escape(SOURCE), "recipes", "lua-*", "*.lua")))}
+
+
 def program() -> str:
     version = captured(r"project\(clio VERSION (\S+)", SOURCE, "CMakeLists.txt")
     commit = subprocess.run(["git", "-C", SOURCE, "rev-parse", "--short=12", "HEAD"], capture_output=True, text=True)
@@ -91,7 +97,7 @@ def main(module: str, out: str) -> None:
     policy = f"default-src 'none'; script-src {hash_of(script)} 'wasm-unsafe-eval'; worker-src blob:; style-src {hash_of(style)}; img-src data:; base-uri 'none'; form-action 'none'"
     page = text_of(PAGE, "page.html")
     for mark, text in {"policy": f'<meta http-equiv="Content-Security-Policy" content="{policy}">', "style": f"<style>{style}</style>",
-                       "data": data("program", program()) + data("lecture", lecture()) + packed("module", module) + packed("checker", os.path.splitext(module)[0] + ".wasm"), "script": f"<script>{script}</script>"}.items():
+                       "data": data("program", program()) + data("lecture", lecture()) + data("scripts", example_scripts()) + packed("module", module) + packed("checker", os.path.splitext(module)[0] + ".wasm"), "script": f"<script>{script}</script>"}.items():
         before, behind = page.split(f"<!-- {mark} -->")
         page = before + text + behind
     with open(out, "w", encoding="utf-8") as file:

@@ -91,7 +91,7 @@ class Playground {
     attend(() => (this.store.active ? this.store : this).page);
     addEventListener("keydown", (event) => {
       const key = event.key.toLowerCase();
-      if (!(event.ctrlKey || event.metaKey) || !"zy".includes(key) || event.target.matches("input")) return;
+      if (!(event.ctrlKey || event.metaKey) || !"zy".includes(key) || event.target.matches("input, .script textarea")) return;
       event.preventDefault();
       (this.store.active ? this.store : this).go(event.shiftKey || key === "y" ? 1 : -1);
     });

@@ -9,8 +9,8 @@ const STORE_HELP = [
   ["Enter", "press the button, or deliver the selected message"], ["x d", "drop or duplicate the message"], ["h Esc", "enter or leave the history, which has its own shortcuts"], ["?", "show this list"],
 ];
 
-function modelOfRun({ start }) {
-  return start.model ?? STORE_PROTOCOLS.get(start.settings?.protocol)?.model ?? "linearizable";
+function modelOfRun({ start }, answer) {
+  return start.model ?? (answer.protocol.model || "linearizable");
 }
 
 /** Invariants, the simulator and the checker have names of their own for nodes, clients and proposals. This gives a text those of the scene. */
@@ -71,10 +71,11 @@ class Store {
     this.parts = h("div", { class: "parts", role: "navigation", "aria-label": "Parts of the playground" }, this.tabs);
 
     this.settings = h("div", { class: "settings", role: "group", "aria-label": "Settings" });
+    this.script = new ScriptEditor((script) => this.visit(runByHand(freeStart({ ...this.run.start.settings, script }))));
     this.sharing = control("share", "Copy link", "The address of this page contains the steps", () => this.playground.share(this));
     this.story = h("ol", { class: "story", "aria-label": "Steps so far", onclick: ({ target }) => target.dataset.position && this.goTo(Number(target.dataset.position)) });
-    this.side = h("div", { class: "store-side", hidden: true }, this.settings, this.story,
-      h("p", { class: "tools" }, this.sharing, control("save", "Save as scenario", "Save the steps so far as a file for clio record --scenario", () => this.save()), control("open", "Open …", "Open a scenario or a history, or drop the file anywhere on the page.", () => this.playground.file.click())));
+    this.side = h("div", { class: "store-side", hidden: true }, this.settings, this.script.element, this.story,
+      h("p", { class: "tools" }, this.sharing, control("save", "Save as scenario", "Save the steps so far as a file for clio record --scenario", () => this.save()), control("open", "Open …", "Open a scenario, a script or a history, or drop the file anywhere on the page.", () => this.playground.file.click())));
 
     this.again = control("again", "Start again", "Discard all steps", () => this.restart());
     this.back = control("back", "‹", "Step back (←)", () => this.go(-1));
@@ -101,7 +102,7 @@ class Store {
 
   /** Shows a run that the address holds already. */
   open(run) {
-    const { playground } = this, setting = this.settings.contains(document.activeElement) && document.activeElement.dataset.key;
+    const { playground } = this, isEditing = [this.settings, this.script.element].some((part) => part.contains(document.activeElement));
     this.pause();
     this.activate(true);
     this.hash = location.hash;
@@ -110,13 +111,18 @@ class Store {
     for (const list of playground.library.children) list.open &&= Boolean(list.querySelector(":focus"));
     playground.introduce(playground.shownStart = run.start);
     playground.goals.hidden = true;
-    replace(this.settings, run.steps && !run.start.exercise ? settingsForm(run.start.settings, (settings) => this.visit(runByHand(freeStart(settings)))) : null);
-    if (setting) this.settings.querySelector(`[data-key="${setting}"]`)?.focus();
-    else if (!this.element.contains(document.activeElement)) {
+    this.showSettings(run, { catalogue: this.answer?.protocol.catalogue });
+    this.script.show(run.steps ? run.start.settings : undefined);
+    if (!isEditing && !this.element.contains(document.activeElement)) {
       this.element.focus({ preventScroll: true });
       playground.card.parentElement.scrollTop = this.element.scrollTop = document.documentElement.scrollTop = 0;
     }
     this.want(run);
+  }
+  showSettings({ start, steps }, protocol) {
+    const setting = this.settings.contains(document.activeElement) && document.activeElement.dataset.key;
+    replace(this.settings, steps && !start.exercise ? settingsForm(start.settings, protocol, (settings) => this.visit(runByHand(freeStart(settings)))) : null);
+    if (setting) this.settings.querySelector(`[data-key="${setting}"]`)?.focus();
   }
   /** Opens a run as a new entry of the browser's history, so that going back returns to the present one. */
   visit(run) {
@@ -127,6 +133,7 @@ class Store {
   /** Null if the file is no scenario; else a promise of { run } or { problem }. The checker reads the whole file, so that it finds every mistake. */
   read(name, bytes) {
     const run = runInFile(name, bytes);
+    if (isScript(name)) return run && Promise.resolve({ run });  // its mistakes are shown beside its text
     return run && this.playground.checker.askStore(`{"scenario": ${run.start.source}}`).then((answer) => (answer?.problem ? answer : { run }));
   }
   activate(active) {
@@ -260,7 +267,9 @@ class Store {
   show(answer) {
     if (this.drawn?.start !== this.run.start) {
       this.scene.reset();
-      if (this.page) this.page.model = modelOfRun(this.run);
+      this.showSettings(this.run, answer.protocol);
+      if (!this.run.start.about) this.playground.introduce({ ...this.run.start, about: answer.protocol.about });
+      if (this.page) this.page.model = modelOfRun(this.run, answer);
     }
     const { start } = (this.drawn = this.run = { ...this.run, position: answer.position });
     this.answer = answer;
@@ -312,14 +321,14 @@ class Store {
     this.seen.hidden = !page;
     if (!page) return;
     if (this.page) return this.page.renew({ page }, null, page);
-    this.page = new RunPage(page, modelOfRun(this.run));
+    this.page = new RunPage(page, modelOfRun(this.run, this.answer));
     replace(this.seen, this.page.element, this.editing);
     this.page.mounted();
   }
 
   key(event) {
     const { target, key } = event, { scene } = this;
-    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || this.dialog.open || !this.drawn || target.matches("select, input:not([type=range])")) return;
+    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || this.dialog.open || !this.drawn || target.matches("select, textarea, input:not([type=range])")) return;
     if (this.page?.element.contains(target)) return key === "Escape" && !this.page.dialog.open ? this.element.focus() : undefined;
     const inStory = this.story.contains(target) ? { ArrowUp: () => this.go(-1), ArrowDown: () => this.go(1) } : {};
     const act = /^\d$/.test(key) ? () => scene.focus(scene.nodes.children[key]) : {

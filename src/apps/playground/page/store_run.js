@@ -58,10 +58,11 @@ function addressOfRun({ start, steps, position }) {
   return [start.link, ...(steps.length ? [encoded(steps.join("\n"))] : []), ...(position < steps.length ? [position] : [])].join("/");
 }
 
-/** The run that a file holds, at its beginning; null if the file is no scenario. The checker says what is wrong with a scenario. */
+/** The run that a file holds, at its beginning; null if the file is neither a scenario nor a script. The checker says what is wrong with a scenario. */
 function runInFile(name, bytes) {
   if (bytes.byteLength > SCENARIO_BYTES_MAX) return null;
   const source = new TextDecoder().decode(bytes);
+  if (isScript(name)) return runByHand(freeStart({ ...presetOf(name), script: source }));
   let scenario;
   try {
     scenario = JSON.parse(source);
@@ -71,18 +72,20 @@ function runInFile(name, bytes) {
   if (!scenario?.settings || typeof scenario.settings !== "object") return null;
   const told = { kind: "file", name: name.replace(/\.\w+$/, ""), topic: `A scenario from ${shown(name)}`, title: String(scenario.name || name), about: String(scenario.about || ""), source };
   if (!Array.isArray(scenario.steps)) return { start: { ...told, link: "" }, steps: null, position: 0 };
-  return runByHand({ ...freeStart(scenario.settings), ...told }, scenario.steps, 0);
+  const script = Array.isArray(scenario.script) ? { script: scenario.script.join("\n") } : {};
+  return runByHand({ ...freeStart({ ...scenario.settings, ...script }), ...told }, scenario.steps, 0);
 }
 
 /** The question for clio_playground_store. A story's text goes unchanged, since JavaScript would round a large seed. */
 function questionOfRun({ start, steps, position }) {
-  return `{"scenario": ${steps ? JSON.stringify({ settings: start.settings, steps }) : start.source}, "position": ${position}}`;
+  return `{"scenario": ${steps ? JSON.stringify({ ...scenarioFields(start.settings), steps }) : start.source}, "position": ${position}}`;
 }
 
 /** A file for `clio record --scenario`: the steps up to the position, which expects what `answer` says of them. */
 function scenarioOfRun({ start, steps, position }, answer) {
   if (!steps) return start.source;
-  const decided = (answer.page?.models ?? []).filter(({ id, verdict }) => ["linearizable", "sequential", modelOfRun({ start })].includes(id) && ["satisfied", "violated"].includes(verdict));
+  const decided = (answer.page?.models ?? []).filter(({ id, verdict }) => ["linearizable", "sequential", modelOfRun({ start }, answer)].includes(id) && ["satisfied", "violated"].includes(verdict));
   const expect = { ...Object.fromEntries(decided.map(({ id, verdict }) => [id, verdict === "satisfied"])), invariants: !answer.broken, available: !answer.stuck };
-  return JSON.stringify({ name: start.title, settings: start.settings, steps: steps.slice(0, position), expect }, null, 2) + "\n";
+  const { settings, script } = scenarioFields(start.settings);
+  return JSON.stringify({ name: start.title, settings, steps: steps.slice(0, position), expect, script }, null, 2) + "\n";
 }

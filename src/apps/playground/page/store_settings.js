@@ -3,7 +3,7 @@
 const ABOUT_VIEWS = "If a node stops sending heartbeats, the manager creates a new view, which lists the members and names the primary.";
 const READS_CHOICE = { name: "reads", label: "Reads", options: [["primary", "at the primary"], ["any", "at any node"]] };
 
-/** `preset`: the settings that the protocol opens with. `choices(settings)`: what it offers besides the numbers of nodes and clients. `model`: the verdict to show first. */
+/** Optional extras for the protocols of the catalogue. `preset`: the settings that it opens with. `choices(settings)`: what it offers besides the numbers of nodes and clients. */
 const STORE_PROTOCOLS = new Map([
   ["primary-backup", {
     title: "Primary-backup", preset: { reads: "primary" }, choices: () => [READS_CHOICE],
@@ -14,7 +14,7 @@ const STORE_PROTOCOLS = new Map([
     about: `The primary acknowledges a write immediately, and replicates it to the backups afterwards. ${ABOUT_VIEWS}`,
   }],
   ["causal", {
-    title: "Causal replication", preset: { clients: 3 }, model: "causal-convergent",
+    title: "Causal replication", preset: { clients: 3 },
     choices: () => [{ name: "reads", label: "Clients' nodes", usual: "sticky", options: [["sticky", "always the same"], ["any", "any"]] }],
     about: "Every node accepts writes to the keys k0 and k1, and responds immediately. A node applies another node's write once it has all the writes that this one depends on. Of two writes to one key, the one with the higher timestamp wins.",
   }],
@@ -48,7 +48,7 @@ function presetOf(protocol) {
 
 /** The title and a sentence or two for these settings. */
 function storeIntroduction({ protocol, approach }) {
-  const { title, about } = BAD_APPROACHES.get(approach) || STORE_PROTOCOLS.get(protocol) || { title: "A run from a link", about: "" };
+  const { title, about } = BAD_APPROACHES.get(approach) || STORE_PROTOCOLS.get(protocol) || { title: String(protocol), about: "" };
   return { title, about };
 }
 
@@ -56,14 +56,18 @@ function storeIntroduction({ protocol, approach }) {
 function withSetting(settings, name, value) {
   if (name === "protocol") return presetOf(value);
   const changed = { ...settings, [name]: value };
+  if (value === "") delete changed[name];
   for (const quorum of ["read-quorum", "write-quorum"]) if (Number(changed[quorum]) > Number(changed.nodes ?? 3)) delete changed[quorum];
   return changed;
 }
 
-/** A menu for each setting. Those that a link or a file has and the page does not offer are listed below. */
-function settingsForm(settings, changed) {
+/** A menu for each setting. Those that a link or a file has and the page does not offer are listed below. `catalogue` and `mutants` come from the checker. */
+function settingsForm({ script, ...settings }, { catalogue = [], mutants = [] }, changed) {
+  const protocols = [...catalogue, ...Object.keys(EXAMPLE_SCRIPTS)].map((protocol) => [protocol, storeIntroduction({ protocol }).title]);
+  const variants = { name: "mutant", label: "Deliberate bug", usual: "", options: [["", "none"], ...mutants.map(([name]) => [name, name])] };
   const choices = [
-    { name: "protocol", label: "Protocol", options: [...STORE_PROTOCOLS].map(([id, { title }]) => [id, title]) },
+    { name: "protocol", label: "Protocol", options: protocols },
+    ...(isScript(settings.protocol) ? [variants] : []),
     ...(STORE_PROTOCOLS.get(settings.protocol)?.choices(settings) ?? []),
     { name: "nodes", label: "Nodes", usual: 3, options: numberOptions(2, 5) },
     { name: "clients", label: "Clients", options: numberOptions(1, 4) }];
@@ -72,7 +76,7 @@ function settingsForm(settings, changed) {
     choices.map(({ name, label, usual = "default", options }) => {
       const value = String(settings[name] ?? usual), all = options.some(([one]) => String(one) === value) ? options : [[value, shown(value)], ...options];
       return h("label", { "data-setting": name }, h("span", { class: "sub" }, label),
-        h("select", { "data-key": name, onchange: ({ target }) => changed(withSetting(settings, name, all[target.selectedIndex][0])) },
+        h("select", { "data-key": name, onchange: ({ target }) => changed(withSetting(script === undefined ? settings : { ...settings, script }, name, all[target.selectedIndex][0])) },
           all.map(([one, said]) => h("option", { value: String(one), selected: String(one) === value }, said))));
     }),
     others.length ? h("p", { class: "sub" }, "Also set: ", quoted(shown(others.map(([name, value]) => `${name}=${value}`).join(", ")))) : null];

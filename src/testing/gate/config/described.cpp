@@ -64,6 +64,7 @@ void describe_settings(const TestDescription& test, Described& parts) {
         (is_drawn(test.scenario, setting.name) && !fixed.contains(setting.name)) || (setting.name == "ops" && fills_duration);
     parts[std::string(setting.name)] = is_open ? kLeftToClio : value_of(test, setting);
   }
+  if (test.is(kProtocol)) parts["protocol"] = test.of_store().protocol->id;  // a base may have its script in another directory
   for (const auto& [name, values] : lists) parts[name] = joined(values, ", ");
   if (test.is(kStartedServers)) parts["seeds_per_start"] = std::to_string(seeds_per_start);
   parts["calibration"] = calibration_text(calibration);

@@ -14,6 +14,7 @@
 #include "src/analysis/report/json.hpp"
 #include "src/migrations/results.hpp"
 #include "src/simulator/run/coverage_json.hpp"
+#include "src/store/script/script.hpp"
 #include "src/support/json/members.hpp"
 #include "src/testing/gate/config/kept_secret.hpp"
 #include "src/testing/gate/results/evidence.hpp"
@@ -106,6 +107,7 @@ constexpr const char* kSelfTest = "--self-test";
 std::string hash_of_objects(const Config& config) {
   std::string scripts;
   for (const Case& one : config.cases) scripts += one.runs->reading().object ? one.runs->reading().object->source() : "";
+  for (const Case& one : config.cases) scripts += one.script() != nullptr ? one.script()->text : "";
   return hex_text(hash_of(scripts));
 }
 

@@ -1,0 +1,68 @@
+"""Protocols in Lua, as users run them. $CLIO is the program."""
+import json
+import pathlib
+import re
+import shutil
+import unittest
+
+from command_test import RecipeTest
+
+
+class Scripts(RecipeTest):
+    def test_the_examples_pass_and_their_bugs_shrink_to_six_operations(self):
+        for name in ("lua-chain", "lua-causal", "lua-primary-backup"):
+            said = self.clio(0, "recipe", "run", name, "--only", "losses")
+            sizes = [int(size) for size in re.findall(r"faults?\s+to\s+(\d+)\s+operations", said)]
+            self.assertEqual(len(sizes), 2, said)
+            self.assertLessEqual(max(sizes), 6, said)
+            self.assertIn("1 of 1 guarantees held", self.clio(0, "recipe", "run", name, "--only", "promises", "--seeds", "20"))
+
+    def gate(self, status, script, *options):
+        subject = {"name": "mine", "protocol": script}
+        (self.folder / "gate.json").write_text(json.dumps({"clio_gate": 1, "faults": {"swarm": "swarm"}, "subjects": [subject]}))
+        return self.clio(status, "gate", "gate.json", "--seeds", "3", *options)
+
+    def break_chain(self):
+        self.clio(0, "recipe", "copy", "lua-chain", "my chain")
+        script = self.folder / "my chain/chain.lua"
+        shutil.copy(script, self.folder / "correct.lua")
+        script.write_text(script.read_text().replace('if mutant == "early-ack" then reply(request) end', "reply(request)"))
+
+    def test_a_saved_run_replays_without_the_script(self):
+        self.break_chain()
+        self.gate(1, "my chain/chain.lua")
+        shutil.copytree(next(self.folder.glob("clio-gate/latest/failing/*/seed-1")), self.folder / "copy")
+        for gone in ("my chain", "clio-gate"):
+            shutil.rmtree(self.folder / gone)
+        self.assertIn("The replay has the same bytes", self.clio(1, "replay", "copy"))
+        self.assertIn("violated   as expected", self.clio(0, "record", "--scenario", "copy/smallest.json"))
+        self.assertRegex(self.clio(1, "record", "--scenario", "copy/smallest.json", "--protocol", "correct.lua"), "sequential +satisfied")
+
+    def test_a_base_shows_what_an_edit_has_weakened(self):
+        self.break_chain()
+        (self.folder / "correct.lua").rename(self.folder / "chain.lua")
+        self.gate(0, "chain.lua", "--out", "before")
+        said = self.gate(1, "my chain/chain.lua", "--base", "before/latest/result.json")
+        self.assertIn("sequential before", said)
+
+    def test_replays_blame_asynchronous_replication_only_if_the_script_notes_its_writes(self):
+        self.break_chain()
+        script = self.folder / "my chain/chain.lua"
+        gate = {"clio_gate": 1, "faults": {"swarm": "swarm"}, "subjects": [{"name": "s", "protocol": "my chain/chain.lua", "keeps": ["sequential"]}]}
+        (self.folder / "asked.json").write_text(json.dumps(gate))
+        script.write_text(script.read_text().replace('"sequential", "eventual"', '"eventual"'))
+        self.assertIn("Asynchronous replication", self.clio(1, "gate", "asked.json", "--seeds", "1"))
+        script.write_text(script.read_text().replace("applied(write, position)", ""))
+        self.assertNotIn("synchronous", self.clio(1, "gate", "asked.json", "--seeds", "1"))
+
+    def test_nodes_run_as_processes_and_a_mistake_ends_the_run(self):
+        self.clio(0, "recipe", "copy", "lua-chain", "c")
+        self.clio(0, "record", "--protocol", "c/chain.lua", "--runtime", "tcp", "--ops", "40", "-o", "run.jsonl")
+        self.clio(0, "check", "-m", "sequential", "run.jsonl")
+        pathlib.Path(self.folder / "bad.lua").write_text("protocol = { guarantees = { 'causal' } }\nfunction on_request() error('no') end")
+        self.assertIn("bad.lua:2: no; n0 was handling", self.clio(2, "record", "--protocol", "bad.lua", "--runtime", "tcp", "-o", "bad.jsonl"))
+        self.assertIn("bad.lua:2: no; n0 was handling", self.gate(2, "bad.lua"))
+
+
+if __name__ == "__main__":
+    unittest.main()
