@@ -5,7 +5,7 @@
 // Tested by tests/store/script_errors_test.cpp.
 #include "adapters/objects/lua_variables.hpp"
 
-#include <bit>
+#include <cstring>
 #include <functional>
 #include <lua.hpp>
 #include <string_view>
@@ -18,12 +18,19 @@ std::uint64_t mixed_bits(std::uint64_t bits) {
   return bits ^ (bits >> 29);
 }
 
+/// Emscripten's standard library has no std::bit_cast.
+std::uint64_t bits_of_number(double number) {
+  std::uint64_t bits = 0;
+  std::memcpy(&bits, &number, sizeof bits);
+  return bits;
+}
+
 std::uint64_t bits_of_value(lua_State* state, int index) {
   const std::hash<std::string_view> hash;
   switch (lua_type(state, index)) {
     case LUA_TBOOLEAN: return static_cast<std::uint64_t>(lua_toboolean(state, index));
     case LUA_TNUMBER:
-      return std::bit_cast<std::uint64_t>(lua_tonumber(state, index)) + mixed_bits(static_cast<std::uint64_t>(lua_tointeger(state, index)));
+      return bits_of_number(lua_tonumber(state, index)) + mixed_bits(static_cast<std::uint64_t>(lua_tointeger(state, index)));
     case LUA_TSTRING: return hash({lua_tostring(state, index), static_cast<std::size_t>(lua_rawlen(state, index))});
     case LUA_TUSERDATA:
       return hash({static_cast<const char*>(lua_touserdata(state, index)), static_cast<std::size_t>(lua_rawlen(state, index))});
@@ -49,10 +56,10 @@ void TopLevelVariables::add(lua_State* state, const char* name, int upvalue) {
 
 /// Records the value on top of the stack. A table within a list gets the list's name.
 void TopLevelVariables::record_value(lua_State* state, const char* name, int depth) {
-  constexpr int kDepthMax = 1000;
+  constexpr int kNestingMax = 1000;
   if (!lua_istable(state, -1) && !lua_isfunction(state, -1)) return;
   if (!recorded_.insert(lua_topointer(state, -1)).second) return;
-  if (depth == kDepthMax) luaL_error(state, "the table %s is nested too deeply", name);
+  if (depth == kNestingMax) luaL_error(state, "the table %s is nested too deeply", name);
   luaL_checkstack(state, 6, "the script's tables are nested too deeply");
   for (int i = 1; const char* const variable = lua_getupvalue(state, -1, i); ++i) {
     const char* const shown = *variable == '\0' ? "an iterator" : variable;  // the upvalues of C functions have no names
