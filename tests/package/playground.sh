@@ -18,7 +18,7 @@ misses() {
   local status=0
   "$1" playground >out 2>err || status=$?
   [[ $status -eq 2 && ! -s out ]] || fail "without a page, $1 playground ends with $status and prints: $(cat out)"
-  [[ $(wc -l <err) -eq 1 && $(cat err) == *scripts/playground.sh* ]] || fail "$1 playground does not say what to do: $(cat err)"
+  [[ $(wc -l <err) -eq 1 && $(cat err) == *scripts/playground.sh*minutes* ]] || fail "$1 playground does not say what to do: $(cat err)"
 }
 # distribute FOLDER: installs into FOLDER/installed, and unpacks a tarball in FOLDER/unpacked
 distribute() {

@@ -39,7 +39,8 @@ class PlaygroundCommand final : public Command {
     const std::filesystem::path page = std::filesystem::canonical(expected, unknown);
     if (!std::filesystem::is_regular_file(page, unknown)) {
       throw UsageError("there is no playground at " + expected.string() +
-                       "; build it with scripts/playground.sh in Clio's source tree, then reinstall Clio if you use an installed copy");
+                       "; build it with scripts/playground.sh in Clio's source tree, which takes about 20 minutes on two cores, "
+                       "then reinstall Clio if you use an installed copy");
     }
     // Another program needs the exact bytes of the path.
     (console.out_is_terminal ? console.out : console.raw->out) << page.string() << "\n";
