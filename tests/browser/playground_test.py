@@ -39,12 +39,27 @@ SOLUTIONS = [
     "# initial: nobody\nC1: C(leader)nobody>n1\nC2:   C(leader)nobody>n2:no\nC3:                          R(leader)n1",
 ]
 STORE_EXERCISES = 6  # store_test.py solves those
-# They reach the verdicts, but by what the exercise keeps.
-DETOURS = {
-    3: "C1: W(x)1 W(x)2\nC2:             R(x)2 R(x)2",
-    6: "C1: W(x)1 W(x)2\nC2:             R(x)2",
-    9: "C1: W(x)1 W(x)2------------------\nC2:             R(x)2\nC3:           R(x)1",
+# The other solutions that one choice in an operation's menu gives, by exercise.
+OTHER_SOLUTIONS = {
+    1: ["C1: W(x)1       W(x)2\nC2:       R(x)-       R(x)2"],
+    2: ["C1: W(x)1 W(x)2\nC2:             R(x)1 R(x)-"],
+    6: ["C1: W(x)1 W(x)2!\nC2:             R(x)1"],
 }
+# Each reaches the verdicts of its exercise, but breaks one of the other rules.
+WRONG_ANSWERS = [
+    (1, "C1: W(x)1       W(x)2\nC2:       R(x)2       R(x)2"),
+    (2, "C1: W(x)1 W(x)2\nC2:             R(x)1 R(x)9"),
+    (3, "C1: W(x)1 W(x)2\nC2:             R(x)2 R(x)2"),
+    (3, "C1: W(x)1 W(x)2\nC2:       R(x)1       R(x)2"),
+    (6, "C1: W(x)1 W(x)2\nC2:             R(x)2"),
+    (6, "C1: W(x)1 W(x)2\nC2:             R(x)1?"),
+    (7, "C1: W(x)1 R(x)- R(x)-"),
+    (8, "C1: W(x)1 W(x)2 R(x)9\nC2:             R(x)1"),
+    (8, "C1: W(x)1 W(x)2 R(x)-\nC2:             R(x)1"),
+    (8, "C1: W(x)1 W(x)2 W(x)3 R(x)2\nC2:             R(x)1"),
+    (9, "C1: W(x)1 W(x)2------------------\nC2:             R(x)1\nC3:                   R(x)1"),
+    (9, "C1: W(x)1 W(x)2------------------\nC2:             R(x)2\nC3:           R(x)1"),
+]
 
 
 def judged(path, *options):
@@ -97,6 +112,16 @@ class PlaygroundTest(unittest.TestCase):
 
     def written(self):
         return self.value("document.getElementById('history').value")
+
+    def downloaded(self, button, name):
+        """Clicks a button, and returns the path of the file that it saves."""
+        self.browser.command("Browser.setDownloadBehavior", behavior="allow", downloadPath=self.folder)
+        self.browser.click(button)
+        deadline = time.monotonic() + 60
+        while not os.path.exists(self.path(name)):
+            self.assertLess(time.monotonic(), deadline, f"{name} was not saved")
+            self.browser.painted()
+        return self.path(name)
 
     def box_of(self, op):
         return self.value("(() => { const at = timeline.canvas.getBoundingClientRect(), box = timeline.box(arguments[0]); return [at.left + box.x, at.top + box.y + box.h / 2, box.w, timeline.plotWidth / (timeline.view.high - timeline.view.low)]; })()".replace("arguments[0]", str(op)))
@@ -237,6 +262,22 @@ class WritingTest(PlaygroundTest):
         self.assertIsNone(self.value("page || null"))
         self.write("C1: W(x)1")
         self.assertEqual([self.text(".problem"), self.value("page.history.size")], ["", 1])
+
+    def test_solved_does_not_outlive_the_solution(self):
+        self.open("#/exercise/1")
+        for text in ("C1: W(x", "", "C1: W(x)1 R(x)"):
+            self.write(SOLUTIONS[0])
+            self.assertIn("Solved.", self.text(".goals"))
+            self.write(text)
+            self.assertIsNone(self.text(".solved"), text)
+
+    def test_a_description_is_shown_only_with_its_example(self):
+        description, top = self.text(".description"), self.value("play.editor.element.offsetTop")
+        self.write(STALE)
+        self.assertNotIn(description, self.value("play.card.innerText"))
+        self.assertEqual(self.value("play.editor.element.offsetTop"), top)
+        self.browser.click("[aria-label=Undo]")
+        self.assertIn(description, self.value("play.card.innerText"))
 
     def test_the_page_says_what_the_change_did(self):
         self.open("#/lecture/causal_positive_1")
@@ -409,12 +450,54 @@ class ExercisesTest(PlaygroundTest):
                 if number < len(SOLUTIONS):
                     self.assertEqual(self.browser.run("return document.querySelector('.solved a').getAttribute('href')"), f"#/exercise/{number + 1}")
 
-    def test_what_an_exercise_keeps_may_not_change(self):
-        for number, text in DETOURS.items():
-            with self.subTest(exercise=number):
+    def test_the_right_verdicts_do_not_make_a_wrong_answer_a_solution(self):
+        for number, text in WRONG_ANSWERS:
+            with self.subTest(exercise=number, text=text):
                 self.open(f"#/exercise/{number}")
                 self.write(text)
-                self.assertEqual(self.goals(), ["reached"] * (len(self.goals()) - 1) + ["open"])
+                self.assertEqual(set(self.goals()[:-2]), {"reached"})
+                self.assertIsNone(self.text(".solved"))
+
+
+class EveryEditTest(PlaygroundTest):
+    def solutions_among(self, edits):
+        """Applies each edit, a JavaScript statement, to the exercise's text. Returns the resulting texts that count as solved."""
+        solved = set()
+        for edit in edits:
+            self.browser.run(f"const play = clioPlayground; {edit}")
+            self.browser.until("document.querySelector('main[aria-busy=false]')")
+            if self.text(".solved"):
+                solved.add(self.written())
+            self.browser.run("clioPlayground.take(clioPlayground.start, clioPlayground.start.text)")
+            self.browser.until("document.querySelector('main[aria-busy=false]')")
+        return solved
+
+    def typing(self, texts):
+        return [f"play.editor.area.value = {json.dumps(text)}; play.editor.area.dispatchEvent(new Event('input'))" for text in texts]
+
+    def test_only_the_right_choices_in_the_menus_solve_an_exercise(self):
+        for number, solution in enumerate(SOLUTIONS, 1):
+            with self.subTest(exercise=number):
+                self.open(f"#/exercise/{number}")
+                counts = self.value("Array.from({ length: page.history.size }, (_, op) => (page.offer(op), page.menu.querySelectorAll('button').length))")
+                self.assertGreater(min(counts), 7)
+                choices = [f"play.page.offer({op}); play.page.menu.querySelectorAll('button')[{i}].click()" for op, count in enumerate(counts) for i in range(count)]
+                needs_several_choices = number in (2, 3, 4, 8)
+                self.assertEqual(self.solutions_among(choices), {*OTHER_SOLUTIONS.get(number, []), *([] if needs_several_choices else [solution])})
+
+    def test_no_exercise_accepts_a_value_that_nobody_wrote(self):
+        for number, solution in enumerate(SOLUTIONS, 1):
+            with self.subTest(exercise=number):
+                self.open(f"#/exercise/{number}")
+                texts = [text[:read.start()] + "9" + text[read.end():] for text in (self.written(), solution) for read in re.finditer(r"(?<=R\(.\))\S+|(?<=R\(leader\))\S+", text)]
+                self.assertEqual(self.solutions_among(self.typing([*texts, solution])), {solution})
+
+    def test_only_a_read_that_contradicts_write_2_catches_the_lost_write(self):
+        self.open("#/exercise/8")
+        places = ["C1: {} W(x)1 W(x)2\nC2:                   R(x)1", "C1: W(x)1 {} W(x)2\nC2:                   R(x)1", "C1: W(x)1 W(x)2 {}\nC2:             R(x)1",
+                  "C1: W(x)1 W(x)2\nC2:       {} R(x)1", "C1: W(x)1 W(x)2\nC2:             R(x)1 {}", "C1: W(x)1 W(x)2\nC2:             R(x)1\nC3:             {}"]
+        texts = [place.format(f"R(x){value}") for place in places for value in "-129"]
+        self.assertEqual(self.solutions_among(self.typing(texts)), {places[2].format("R(x)1"), places[3].format("R(x)2")})
 
 
 class LinksTest(PlaygroundTest):
@@ -444,21 +527,22 @@ class LinksTest(PlaygroundTest):
         self.write(text)
         self.browser.until("location.hash === '#/'")
         self.assertEqual(self.value("[location.hash, play.sharing.hidden, play.saving.textContent]"), ["#/", True, "Save to share"])
-        self.browser.command("Browser.setDownloadBehavior", behavior="allow", downloadPath=self.folder)
-        self.browser.run("clioPlayground.saving.click()")
-        saved = self.path("read_only_push.history")
-        for _ in range(500):
-            if os.path.exists(saved):
-                break
-            time.sleep(0.01)  # the browser writes it when it comes to it
-        with open(saved, encoding="utf-8") as file:
+        with open(self.downloaded("[title='Save the history as a file']", "read_only_push.history"), encoding="utf-8") as file:
             self.assertEqual(file.read(), text)
 
-    def test_wrong_addresses_open_the_first_history(self):
-        for address in ("#/lecture/nothing", "#/exercise/99", "#/exercise/0", "#/text/%", "#/%00/<script>", "#"):
+    def test_a_broken_link_says_so_and_shows_no_history(self):
+        for address in ("#/lecture/nothing", "#/exercise/17", "#/exercise/0", "#/exercise/11/%", "#/scenario/nothing", "#/text/%", "#/%00/script", "#nothing"):
             self.open(address)
-            self.assertEqual(self.text(".card h2"), "Push", address)
-            self.assertEqual(self.browser.messages(), [])
+            self.assertIn(f"This link is brokenThe playground has nothing at {address}.", self.text(".card"))
+            self.assertEqual([self.text(".page"), self.written(), self.browser.messages()], [None, "", []])
+        self.open("#")
+        self.assertEqual(self.text(".card h2"), "Push")
+        self.browser.run("location.hash = '#/exercise/17'")
+        self.browser.until("clioPlayground.page.element.hidden")
+        self.assertEqual([self.text(".card h2"), self.value("play.editor.element.hidden")], ["This link is broken", True])
+        self.browser.click("[aria-label='New history']")
+        self.settled()
+        self.assertEqual(self.value("[page.element.hidden, timeline.drawn.bars]"), [False, 2])
 
     def test_going_back_opens_what_was_open(self):
         self.open("#/lecture/read_only_push")

@@ -10,14 +10,14 @@ function decoded(address) {
   return address.split(";").map((line) => decodeURIComponent(line.replace(/\+/g, " "))).join("\n");
 }
 
-/** { kind, name, text }; text is null where the address has none. What nobody can read is no address. */
+/** { kind, name, text }; text is null where the address has none. The kind of an address that cannot be decoded is "broken". */
 function readAddress(hash) {
-  const [, kind, ...rest] = hash.split("/");
+  const [, kind = "broken", ...rest] = hash.split("/");
   try {
     if (kind === "text") return { kind, name: "", text: decoded(rest.join("/")) };
     const text = rest.slice(1).join("/");
     return { kind, name: rest[0] || "", text: text ? decoded(text) : null };
   } catch {
-    return { kind: "", name: "", text: null };
+    return { kind: "broken", name: "", text: null };
   }
 }

@@ -1,45 +1,58 @@
-// Whether an exercise is solved: the verdicts that it asks for, and that nothing has changed but what may.
-
-/** What may change. `same`: what has to be the same of each operation, besides its client, kind and key; `timed`: whether who came before whom has to be; `more`: whether there may be other operations. */
-const MAY = {
-  answers: { said: "only results have changed", same: ["given", "outcome"], timed: true },
-  outcomes: { said: "only outcomes (completed, failed or no response) have changed", same: ["given", "answer"], timed: true },
-  times: { said: "only times have changed", same: ["given", "answer", "outcome"] },
-  additions: { said: "the original operations are unchanged", same: ["given", "answer", "outcome"], timed: true, more: true },
-};
+// Whether an exercise is solved: the history has the required verdicts, a store could have recorded it, and only what may change has changed.
 
 /** Whether the value is what the operation returned. Compare-and-set and contains are given values, and answer yes or no. */
 function returns(history, op) {
   return history.observes(op) && history.kind[op] !== "H";
 }
 
-/** One side of an operation, as a text to compare. */
-const SIDES = {
-  given: (history, op) => (returns(history, op) ? "" : history.kind[op] === "C" ? `${history.valueText(history.expected[op])}>${history.valueText(history.value[op])}` : history.valueText(history.value[op])),
-  answer: (history, op) => (returns(history, op) ? history.valueText(history.value[op]) : history.outcome[op] === "n" ? "no" : ""),
+/** The aspects of an operation that can change. `all` lists the operations that are compared. */
+const ASPECTS = {
+  request: (history, op) => [history.processText(op), history.kind[op], history.keyText(op), history.final.has(op),
+    history.kind[op] === "C" && history.valueText(history.expected[op]), !returns(history, op) && history.valueText(history.value[op])],
+  result: (history, op) => (returns(history, op) ? history.valueText(history.value[op]) : history.outcome[op] === "n"),
   outcome: (history, op) => history.outcome[op].replace("n", "o"),
+  order: (history, op, all) => all.map((other) => history.end[op] < history.call[other]),
+  call: (history, op) => history.call[op],
+  end: (history, op) => history.end[op],
 };
 
-function keeps(start, now, { same, timed, more }) {
-  const sides = (history, op) => JSON.stringify([history.processText(op), history.kind[op], history.keyText(op), ...same.map((side) => SIDES[side](history, op))]);
-  if (!more && now.size !== start.size) return false;
-  const found = [];
-  for (let op = 0, at = 0; op < start.size; op++, at++) {
-    while (at < now.size && sides(now, at) !== sides(start, op)) {
-      if (!more) return false;
-      at++;
-    }
-    if (at >= now.size) return false;
-    found.push(at);
-  }
-  const before = (history, a, b) => history.end[a] < history.call[b], known = (op) => start.outcome[op] !== "u" && now.outcome[found[op]] !== "u";
-  return !timed || found.every((_, a) => !known(a) || found.every((_, b) => before(start, a, b) === before(now, found[a], found[b])));
+function operationsByClient(history) {
+  return Array.from({ length: history.size }, (_, op) => op).sort((a, b) => COLLATOR.compare(history.processText(a), history.processText(b)));
 }
 
-/** What an exercise asks for, each with whether it is so. */
-function goalsOf(exercise, start, now) {
-  const verdicts = Object.fromEntries(now.document.models.map((model) => [model.id, model.verdict]));
+/** Whether the operations `kept` of `now` differ from those of `start` only as `may` allows (exercises.js). */
+function keeps(start, now, kept, { change, of = "", most = Infinity }) {
+  const original = operationsByClient(start);
+  if (kept.length !== original.length) return false;
+  // Typing a result shifts columns, so exact times count only in an exercise about them.
+  const aspects = ["request", "result", "outcome", ...(change === "end" ? ["call", "end"] : ["order"])];
+  const changes = original.flatMap((op, i) => aspects
+    .filter((aspect) => aspect !== "order" || now.outcome[kept[i]] !== "u")  // without a response, it precedes nothing
+    .filter((aspect) => String(ASPECTS[aspect](start, op, original)) !== String(ASPECTS[aspect](now, kept[i], kept)))
+    .map((aspect) => ({ op, aspect })));
+  const isAllowed = ({ op, aspect }) => aspect === change && [start.processText(op), start.label(op), ""].includes(of);
+  return changes.length <= most && changes.every(isAllowed);
+}
+
+function followsRule(start, now, may) {
+  const all = operationsByClient(now);
+  if (may.change !== "new read") return keeps(start, now, all, may);
+  const candidates = all.filter((op) => now.kind[op] === "R" && now.outcome[op] === "o" && !now.isInitial(op));
+  return candidates.some((added) => keeps(start, now, all.filter((op) => op !== added), may));
+}
+
+/** False if a read returns a value that nobody wrote, or whose write began after the read had returned. */
+function hasPossibleReads(history) {
+  const reads = operationsByClient(history).filter((op) => history.kind[op] === "R" && history.outcome[op] === "o");
+  const isFromFuture = (op) => history.source[op] >= 0 && history.end[op] < history.call[history.source[op]];
+  return reads.every((op) => history.source[op] !== NO_SOURCE && !isFromFuture(op));
+}
+
+/** The goals of an exercise, each with whether it is reached. `page` is undefined if the text is not a history. */
+function goalsOf({ goal, may }, startPage, page) {
+  const now = page && new History(page), verdictOf = (model) => page?.models.find(({ id }) => id === model)?.verdict;
   return [
-    ...Object.entries(exercise.goal).map(([model, verdict]) => ({ said: `${model} ${verdict === "satisfied" ? "holds" : "is violated"}`, reached: verdicts[model] === verdict })),
-    { said: MAY[exercise.may].said, reached: keeps(start, now, MAY[exercise.may]) }];
+    ...Object.entries(goal).map(([model, verdict]) => ({ said: `${model} ${verdict === "satisfied" ? "holds" : "is violated"}`, reached: verdictOf(model) === verdict })),
+    { said: "no read returns a value before it is written", reached: now && hasPossibleReads(now) },
+    { said: may.said, reached: now && followsRule(new History(startPage), now, may) }];
 }

@@ -10,8 +10,10 @@ const NEW_TEXT = "C1: W(x)1\nC2:       R(x)1";
 function opened({ kind, name, text }) {
   if (kind === "exercise" && EXERCISES[name - 1]?.text) return { kind, name, link: `#/exercise/${name}`, exercise: EXERCISES[name - 1], model: modelOf(EXERCISES[name - 1]), ...EXERCISES[name - 1] };
   if (kind === "text" || (kind === "scenario" && text)) return { kind: "text", name, link: "#/text", topic: "", title: "A history from a link", about: "Change it and see what happens.", text };
-  const found = LECTURE.find((one) => one.kind === kind && one.name === name && one.text) || LECTURE[0];
-  return { ...found, link: linkTo(found) };
+  const found = LECTURE.find((one) => one.kind === kind && one.name === name && one.text);
+  if (found) return { ...found, link: linkTo(found) };
+  const about = `The playground has nothing at ${location.hash.slice(0, 80)}. Choose a history or an exercise below, or click "New".`;
+  return { kind: "broken", name: "", topic: "", title: "This link is broken", about, text: null, answer: {} };
 }
 
 /** The model that an exercise is about: the one to violate, else the one to satisfy. */
@@ -114,8 +116,8 @@ class Playground {
   open() {
     const run = runInAddress(location.hash);
     if (run) return this.store.open(run);
-    const address = readAddress(location.hash), start = opened(address);
-    this.take(start, address.text ?? start.text, null);
+    const address = readAddress(["", "#/"].includes(location.hash) ? linkTo(LECTURE[0]) : location.hash), start = opened(address);
+    this.take(start, start.kind === "broken" ? null : address.text ?? start.text, null);
   }
   /** Opens a short history to go on from, with the cursor at its end. */
   startNew() {
@@ -152,20 +154,20 @@ class Playground {
     this.editor.element.hidden = this.saving.disabled = text === null;
     this.undoing.disabled = this.at === 0;
     this.redoing.disabled = this.at === this.past.length - 1;
-    if (this.shownStart !== start) {
-      this.shownStart = start;
-      this.introduce(start);
-    }
+    if (this.shownStart !== start) this.introduce(start);
+    this.card.classList.toggle("outdated", start.kind === "lecture" && text !== start.text);
     this.note();
     this.check();
   }
   introduce(start) {
+    this.shownStart = start;
+    this.card.classList.remove("outdated");
     document.title = `${shown(start.title)}: Clio playground`;
     const number = Number(start.name);
     replace(this.card,
       h("p", { class: "sub" }, start.exercise ? `Exercise ${number} of ${EXERCISES.length}: ${start.topic}` : start.topic),
       h("h2", {}, quoted(shown(start.title))),
-      start.about ? h("p", {}, quoted(shown(start.about))) : null,
+      start.about ? h("p", { class: "description" }, quoted(shown(start.about))) : null,
       start.exercise ? h("details", { class: "hint" }, h("summary", {}, "Hint"), h("p", {}, start.hint)) : null);
     for (const link of this.library.querySelectorAll("a")) {
       const here = link.getAttribute("href") === start.link;
@@ -203,7 +205,7 @@ class Playground {
     this.seeing.classList.toggle("old", Boolean(answer.problem));
     replace(this.problem);
     if (!answer.page && !this.page) replace(this.seeing, this.outcomes, answer.outcomes ? null : h("p", { class: "waiting" }, "Nothing to see yet"));
-    if (answer.page || answer.outcomes) this.listOutcomes(answer);
+    if (answer.page || answer.outcomes || start.kind === "broken") this.listOutcomes(answer);
     if (answer.problem) this.complain(answer.problem, text);
     else if (answer.too_large) this.refuse(answer.too_large);
     else if (answer.page) {
@@ -250,9 +252,7 @@ class Playground {
   /** How far an exercise is. */
   judge(start) {
     this.goals.hidden = !start.exercise || !start.answer?.page;
-    if (this.goals.hidden) return;
-    const goals = this.answer.page ? goalsOf(start.exercise, new History(start.answer.page), new History(this.answer.page)) : [];
-    if (goals.length) this.showGoals(start, goals);
+    if (!this.goals.hidden) this.showGoals(start, goalsOf(start.exercise, start.answer.page, this.answer.page));
   }
   showGoals(start, goals) {
     const solved = goals.every((goal) => goal.reached), next = Number(start.name) + 1;
@@ -305,7 +305,7 @@ class Playground {
   }
 
   writeAddress() {
-    if (this.store.active) return;
+    if (this.store.active || this.start.kind === "broken") return;
     const { start, text } = this, long = text === null ? "" : text === start.text && start.kind !== "text" && start.kind !== "file" ? start.link : `${text ? start.link : "#/text"}/${encoded(text)}`;
     const short = long !== "" && long.length <= ADDRESS_MOST;
     this.sharing.hidden = !short;
