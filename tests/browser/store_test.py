@@ -7,7 +7,6 @@ import json
 import os
 import re
 import subprocess
-import time
 
 import playground_test as playground
 
@@ -120,25 +119,57 @@ class StoreExercisesTest(StoreTest):
     def test_each_is_solved_by_clicks(self):
         self.solve_all(self.take)
 
+    def test_no_single_step_solves_one(self):
+        for number in SOLUTIONS:
+            self.open(f"#/exercise/{number}")
+            steps = self.value("[...document.querySelectorAll('[data-take]')].map((button) => button.dataset.take)")
+            self.assertIn(SOLUTIONS[number][0], steps)
+            for step in steps:
+                self.take(step)
+                self.assertEqual([self.steps(), self.text(".solved")], [[step], None], number)
+                self.press(HOME)
+
     def test_each_is_solved_by_keys_alone(self):
         self.solve_all(self.take_by_keys)
 
 
 class StoreRunsTest(StoreTest):
     def test_a_saved_run_is_the_same_in_the_program(self):
-        self.browser.command("Browser.setDownloadBehavior", behavior="allow", downloadPath=self.folder)
         for number in (11, 13, 14):
             with self.subTest(exercise=number):
                 self.open(link(f"#/exercise/{number}", SOLUTIONS[number]))
-                self.click("[data-control=save]")
-                saved = self.path(f"exercise_{number}.json")
-                for _ in range(3000):
-                    if os.path.exists(saved):
-                        break
-                    time.sleep(0.01)  # the browser writes it when it comes to it
+                saved = self.downloaded("[data-control=save]", f"exercise_{number}.json")
                 with open(saved, encoding="utf-8") as file:
                     self.assertEqual(json.load(file)["steps"], SOLUTIONS[number])
                 self.assert_equal_to_the_program(saved)
+
+    def test_saving_keeps_the_steps_after_the_position(self):
+        self.open(link("#/store/paxos,approach=accept-every,nodes=3,clients=2", SOLUTIONS[14]) + "/1")
+        with open(self.downloaded("[data-control=save]", "paxos.json"), encoding="utf-8") as file:
+            saved = json.load(file)
+        self.assertEqual([saved["steps"], saved["expect"]["linearizable"], self.position()], [SOLUTIONS[14], False, "step 1 of 6"])
+
+    def test_a_loaded_scenario_is_saved_whole_and_described_until_it_changes(self):
+        scenario = {"name": "Two values", "about": "Both are decided.", "settings": {"protocol": "paxos", "approach": "accept-every"}, "steps": SOLUTIONS[14]}
+        self.open()
+        self.drop(self.file("loaded.scenario", scenario))
+        with open(self.downloaded("[data-control=save]", "loaded.json"), encoding="utf-8") as file:
+            self.assertEqual(json.load(file), scenario)
+        self.take(SOLUTIONS[14][0])
+        self.assertIn("Both are decided.", self.text(".card"))
+        self.take("crash n1")
+        self.assertEqual(self.text(".card h2"), "Bad approach: accept every value")
+        self.assertNotIn("Both are decided.", self.text(".card"))
+
+    def test_a_double_click_takes_one_step(self):
+        self.open(link(PAXOS, ["propose c0 n0 1"]))
+        x, y = self.value("(({ x, y }) => [Math.round(x) + 9, Math.round(y) + 9])(document.querySelector('[data-key=drop]').getBoundingClientRect())")
+        for clicks in (1, 2):
+            for event in ("mousePressed", "mouseReleased"):
+                self.browser.command("Input.dispatchMouseEvent", type=event, x=x, y=y, button="left", clickCount=clicks)
+            self.answered()
+        self.assertEqual(self.value("document.elementFromPoint(arguments[0], arguments[1]).dataset.take", x, y), "drop prepare n0 n2")
+        self.assertEqual(self.steps(), ["propose c0 n0 1", "drop prepare n0 n1"])
 
     def test_a_link_holds_the_settings_the_steps_and_the_position(self):
         self.open()
@@ -234,6 +265,109 @@ class StoreWordsTest(StoreTest):
         self.assertIn("causal is violated", self.text(".violation h3"))
         self.assertEqual(self.value("[play.store.page.scope, play.store.page.annotations(false, play.store.page.trace)]"), ["core", []])
         self.assertIn("n2 has applied write 1 of n1", self.text(".alarm"))
+
+
+class StoreSmallScreenTest(StoreTest):
+    width, height = 1366, 650
+
+    def test_no_word_of_a_nodes_state_is_split(self):
+        for address in ("#/store/paxos,nodes=5,clients=2", link("#/store/paxos,nodes=5,clients=2", ["propose c0 n0 1"]), "#/store/primary-backup,nodes=5,clients=2"):
+            self.open(address)
+            words = self.value("""[...document.querySelectorAll('.node dd bdi')].flatMap(({ firstChild: text }) => [...text.data.matchAll(/\\w+/g)].map((word) => {
+                const range = new Range();
+                range.setStart(text, word.index);
+                range.setEnd(text, word.index + word[0].length);
+                return [word[0], range.getClientRects().length]; }))""")
+            self.assertTrue(words)
+            self.assertEqual([word for word, lines in words if lines > 1], [], address)
+
+
+class StoreScriptTest(StoreTest):
+    SCRIPT = """protocol = { guarantees = { "linearizable" }, about = "One node has the data." }
+function on_request(node, request)
+  if request.op == "write" then node.stored = request.value end
+  reply(request, { value = node.stored })
+end
+"""
+
+    def run_script(self, text):
+        self.browser.run("document.querySelector('.script textarea').select()")
+        self.browser.command("Input.insertText", text=text)
+        self.click("[data-control=apply]")
+
+    def script(self):
+        return self.value("document.querySelector('.script textarea').value")
+
+    def test_an_example_shows_states_messages_and_verdicts(self):
+        self.open("#/store")
+        self.assertFalse(self.value("document.querySelector('.script').checkVisibility()"))
+        self.click("[data-key=protocol] [value='chain.lua']")
+        self.assertIn("along a chain", self.text(".card"))
+        self.assertIn("function on_message", self.script())
+        self.click("[data-key=mutant] [value=early-ack]")
+        self.take("write c0 n0 1")
+        self.assertIn("applies the write of 1 at position 1", self.text(".sentence"))
+        self.assertIn("log", self.text("[data-node=n0]"))
+        self.assertIn("n0 → n1 forward", self.text(".flight"))
+        self.take("read c1 n1")
+        self.assertEqual([self.verdicts()[model] for model in ("linearizable", "sequential")], ["violated", "satisfied"])
+        self.assertEqual([self.value("play.store.page.picked.id"), self.browser.messages()], ["sequential", []])
+
+    def test_every_example_completes_a_write(self):
+        self.open("#/store")
+        names = self.value("[...document.querySelectorAll('[data-key=protocol] [value$=\".lua\"]')].map((option) => option.value)")
+        self.assertEqual(names, ["causal.lua", "chain.lua", "primary-backup.lua"])
+        for name in names:
+            self.click(f"[data-key=protocol] [value='{name}']")
+            self.take("write c0 n0 1")
+            self.run_to_the_pause()
+            self.assertIn("last: wrote 1", self.text(".client"), name)
+            self.assertEqual([self.text(".alarm"), self.verdicts()["linearizable"]], [None, "satisfied"], name)
+
+    def test_an_edited_script_runs_and_is_part_of_the_link_and_the_scenario(self):
+        self.open("#/store/chain.lua")
+        self.run_script(self.SCRIPT)
+        self.assertIn("One node has the data.", self.text(".card"))
+        self.take("write c0 n0 1", "read c1 n1")
+        self.open(self.address("read+c1+n1"))
+        self.assertEqual([self.script(), self.verdicts()["linearizable"]], [self.SCRIPT, "violated"])
+        saved = self.downloaded("[data-control=save]", "chain.json")
+        with open(saved, encoding="utf-8") as file:
+            self.assertEqual("\n".join(json.load(file)["script"]), self.SCRIPT)
+        self.assert_equal_to_the_program(saved)
+        self.open()
+        self.drop(saved)
+        self.assertEqual([self.script(), self.position()], [self.SCRIPT, "step 0 of 2"])
+
+    def test_a_dropped_script_runs(self):
+        with open(self.path("mine.lua"), "w", encoding="utf-8") as file:
+            file.write(self.SCRIPT)
+        self.open()
+        self.drop(self.path("mine.lua"))
+        self.take("write c0 n0 1")
+        self.assertEqual([self.text(".card h2"), self.script(), self.text("[data-node=n0] .changed")], ["mine.lua", self.SCRIPT, "stored1 (changed)"])
+
+    def test_a_syntax_error_names_its_line_and_can_be_corrected(self):
+        self.open("#/store/chain.lua")
+        self.run_script(self.SCRIPT.replace(" then", ""))
+        self.assertIn("chain.lua:3: 'then' expected", self.text(".alarm"))
+        self.assertFalse(self.value("document.querySelector('.scene').checkVisibility()"))
+        self.click(".alarm button")
+        self.assertEqual(self.value("getSelection().toString()"), '  if request.op == "write" node.stored = request.value end')
+        self.run_script(self.SCRIPT)
+        self.take("write c0 n0 1")
+        self.assertEqual([self.text(".alarm"), self.position()], [None, "step 1 of 1"])
+
+    def test_a_failing_handler_names_the_line_the_node_and_the_input_and_its_step_is_taken_back(self):
+        self.open("#/store/chain.lua")
+        for statement, message in (("node.log.last = 1", "attempt to index a nil value"), ("while true do end", "is there an infinite loop?"),
+                                   ("local function again() again() end again()", "stack overflow")):
+            with self.subTest(statement=statement):
+                self.run_script(self.SCRIPT.replace("node.stored = request.value", statement))
+                self.take("write c0 n0 1")
+                self.assertRegex(self.text(".alarm"), f"(?s)chain.lua:3: .*{re.escape(message)}.*n0.*write")
+                self.take("read c0 n0")
+                self.assertEqual([self.text(".alarm"), self.steps()], [None, ["read c0 n0"]])
 
 
 class StoreScenariosTest(StoreTest):

@@ -75,7 +75,7 @@ class Store {
     this.sharing = control("share", "Copy link", "The address of this page contains the steps", () => this.playground.share(this));
     this.story = h("ol", { class: "story", "aria-label": "Steps so far", onclick: ({ target }) => target.dataset.position && this.goTo(Number(target.dataset.position)) });
     this.side = h("div", { class: "store-side", hidden: true }, this.settings, this.script.element, this.story,
-      h("p", { class: "tools" }, this.sharing, control("save", "Save as scenario", "Save the steps so far as a file for clio record --scenario", () => this.save()), control("open", "Open …", "Open a scenario, a script or a history, or drop the file anywhere on the page.", () => this.playground.file.click())));
+      h("p", { class: "tools" }, this.sharing, control("save", "Save as scenario", "Save all steps as a file for clio record --scenario", () => this.save()), control("open", "Open …", "Open a scenario, a script or a history, or drop the file anywhere on the page.", () => this.playground.file.click())));
 
     this.again = control("again", "Start again", "Discard all steps", () => this.restart());
     this.back = control("back", "‹", "Step back (←)", () => this.go(-1));
@@ -109,7 +109,7 @@ class Store {
     playground.leaveFile();
     replace(playground.problem);
     for (const list of playground.library.children) list.open &&= Boolean(list.querySelector(":focus"));
-    playground.introduce(playground.shownStart = run.start);
+    playground.introduce(run.start);
     playground.goals.hidden = true;
     this.showSettings(run, { catalogue: this.answer?.protocol.catalogue });
     this.script.show(run.steps ? run.start.settings : undefined);
@@ -165,8 +165,13 @@ class Store {
     history.replaceState(null, "", addressOfRun(this.run) || "#/store");
     this.tabs[1].href = this.hash = location.hash;
   }
-  save() {
-    if (this.drawn) download(`${this.drawn.start.exercise ? "exercise_" : ""}${this.drawn.start.name}.json`, scenarioOfRun(this.drawn, this.answer));
+  async save() {
+    if (!this.drawn) return;
+    const { start, steps } = this.drawn, name = `${start.exercise ? "exercise_" : ""}${start.name.replace(/\.lua$/, "")}.json`;
+    if (start.source) return download(name, start.source);
+    const whole = runByHand(start, steps), answer = await this.playground.checker.askStore(questionOfRun(whole));
+    if (answer?.problem) this.complain(answer.problem);
+    else if (answer) download(name, scenarioOfRun(whole, answer));
   }
 
   // Steps
@@ -179,10 +184,11 @@ class Store {
     this.pause();
     if (step && this.current) this.append(step);
   }
-  /** A step in the middle cuts off the rest, unless it is the one that was taken there before. */
+  /** A step in the middle cuts off the rest, unless it is the one that was taken there before. After a new step, a file's name and description no longer apply. */
   append(step) {
-    const { steps, position } = this.run;
-    this.want({ ...this.run, steps: steps[position] === step ? steps : [...steps.slice(0, position), step], position: position + 1 });
+    const { start, steps, position } = this.run;
+    if (steps[position] === step) return this.want({ ...this.run, position: position + 1 });
+    this.want(runByHand(start.source ? freeStart(start.settings) : start, [...steps.slice(0, position), step]));
   }
   get length() {
     return this.run.steps?.length ?? (this.drawn?.start === this.run.start ? this.answer.length : 0);
@@ -253,7 +259,7 @@ class Store {
   /** A step that fails is taken back. A run that fails as a whole leaves nothing to show. */
   complain({ message }) {
     this.pause();
-    if (this.drawn?.start === this.run.start) this.run = this.drawn;
+    if (this.drawn?.start.settings && this.drawn.start.settings === this.run.start.settings) this.run = this.drawn;
     else {
       this.drawn = null;
       this.element.classList.add("failed");
@@ -262,13 +268,13 @@ class Store {
       replace(this.sentence);
       this.sentences = [];
     }
-    replace(this.alarms, h("p", { class: "alarm refused" }, h("strong", {}, "This cannot be run. "), errorMessage(message)));
+    replace(this.alarms, h("p", { class: "alarm refused" }, h("strong", {}, "This cannot be run. "), errorMessage(message), " ", this.script.linkToError(message)));
   }
   show(answer) {
     if (this.drawn?.start !== this.run.start) {
       this.scene.reset();
       this.showSettings(this.run, answer.protocol);
-      if (!this.run.start.about) this.playground.introduce({ ...this.run.start, about: answer.protocol.about });
+      this.playground.introduce({ ...this.run.start, about: this.run.start.about || answer.protocol.about });
       if (this.page) this.page.model = modelOfRun(this.run, answer);
     }
     const { start } = (this.drawn = this.run = { ...this.run, position: answer.position });

@@ -6,8 +6,8 @@
 //
 // One more part, as in /12, is the position. Without it, steps are all taken and a story is at its beginning.
 //
-// A run is { start, steps, position }. `start` is what the page tells of it, with `settings` for a run by hand. A story has the text of its
-// scenario in `source` instead, and `steps` is null.
+// A run is { start, steps, position }. `start` is what the page tells of it, with `settings` for a run by hand. `source` is the text of a
+// story or of an unchanged scenario file. A story's `steps` are null.
 
 const SCENARIO_BYTES_MAX = 1 << 20;
 
@@ -81,11 +81,10 @@ function questionOfRun({ start, steps, position }) {
   return `{"scenario": ${steps ? JSON.stringify({ ...scenarioFields(start.settings), steps }) : start.source}, "position": ${position}}`;
 }
 
-/** A file for `clio record --scenario`: the steps up to the position, which expects what `answer` says of them. */
-function scenarioOfRun({ start, steps, position }, answer) {
-  if (!steps) return start.source;
+/** A file for `clio record --scenario`: all steps, with the expectations of `answer`, which is about the last one. */
+function scenarioOfRun({ start, steps }, answer) {
   const decided = (answer.page?.models ?? []).filter(({ id, verdict }) => ["linearizable", "sequential", modelOfRun({ start }, answer)].includes(id) && ["satisfied", "violated"].includes(verdict));
   const expect = { ...Object.fromEntries(decided.map(({ id, verdict }) => [id, verdict === "satisfied"])), invariants: !answer.broken, available: !answer.stuck };
   const { settings, script } = scenarioFields(start.settings);
-  return JSON.stringify({ name: start.title, settings, steps: steps.slice(0, position), expect, script }, null, 2) + "\n";
+  return JSON.stringify({ name: start.title, settings, steps, expect, script }, null, 2) + "\n";
 }

@@ -37,9 +37,9 @@ class StoreScene {
     return !held || this.refocus(held);
   }
 
-  /** `key` names the button from one moment to the next. Without a step it is disabled. */
+  /** `key` names the button from one moment to the next. Without a step it is disabled. The second click of a double click is ignored, because another step's button is under the pointer by then. */
   button(key, step, text, label) {
-    return h("button", { type: "button", "data-key": key, "data-take": step, disabled: !step, "aria-label": label, title: label, onclick: () => this.take(step) }, text);
+    return h("button", { type: "button", "data-key": key, "data-take": step, disabled: !step, "aria-label": label, title: label, onclick: ({ detail }) => detail < 2 && this.take(step) }, text);
   }
 
   nodeCard({ name, manager, up, isolated, facts, changed = [], steps = {} }) {

@@ -62,7 +62,7 @@ function withSetting(settings, name, value) {
 }
 
 /** A menu for each setting. Those that a link or a file has and the page does not offer are listed below. `catalogue` and `mutants` come from the checker. */
-function settingsForm({ script, ...settings }, { catalogue = [], mutants = [] }, changed) {
+function settingsForm({ script, ...settings }, { catalogue = [...STORE_PROTOCOLS.keys()], mutants = [] }, changed) {
   const protocols = [...catalogue, ...Object.keys(EXAMPLE_SCRIPTS)].map((protocol) => [protocol, storeIntroduction({ protocol }).title]);
   const variants = { name: "mutant", label: "Deliberate bug", usual: "", options: [["", "none"], ...mutants.map(([name]) => [name, name])] };
   const choices = [
