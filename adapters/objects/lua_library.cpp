@@ -96,11 +96,22 @@ int bounded_search(lua_State* state) {
 /// table holds. The second upvalue is the StateText.
 int print_contents(lua_State* state) {
   for (int i = 1; i <= lua_gettop(state); ++i) {
+    if (lua_isfunction(state, i)) lua_pushliteral(state, "function"), lua_replace(state, i);
     if (!lua_istable(state, i)) continue;
     static_cast<StateText*>(lua_touserdata(state, lua_upvalueindex(2)))->push_text_of(state, i);
     lua_replace(state, i);
   }
   return call_wrapped(state);
+}
+
+int format_without_addresses(lua_State* state) {
+  const std::string_view format = string_argument(state, 1);
+  for (std::size_t at = format.find('%'); at != std::string_view::npos; at = format.find('%', at + 1)) {
+    at = format.find_first_not_of("-0123456789", at + 1);
+    if (at == std::string_view::npos) break;
+    luaL_argcheck(state, format[at] != 'p', 1, "an address would differ from run to run");
+  }
+  return print_contents(state);
 }
 
 int type_with_large(lua_State* state) {
@@ -153,7 +164,7 @@ void open_library(lua_State* state, StateText& writer) {
   remove("dump");
   wrap("find", bounded_search<Searcher::find>), wrap("match", bounded_search<Searcher::match>);
   wrap("gmatch", bounded_search<Searcher::gmatch>), wrap("gsub", bounded_search<Searcher::gsub>);
-  wrap("rep", bounded_rep), wrap("format", print_contents);
+  wrap("rep", bounded_rep), wrap("format", format_without_addresses);
 
   open(LUA_MATHLIBNAME, luaopen_math);
   remove("random"), remove("randomseed");

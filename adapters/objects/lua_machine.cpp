@@ -69,7 +69,8 @@ Machine::Machine(const std::string& file, const std::string& text)
     compared.find(lua_->state());
     freeze_globals(lua_->state());
   });
-  states_.refuse_tables(std::move(compared).found());
+  states_.refuse_tables(std::move(compared).found(),
+                        "which the script compares by identity; a state stores only copies of tables, so use a string instead");
   std::sort(operations_.begin(), operations_.end());
   std::sort(reads_.begin(), reads_.end());
   if (operations_.empty())

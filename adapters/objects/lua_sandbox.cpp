@@ -29,7 +29,8 @@ void freeze_globals(lua_State* state) {
   lua_createtable(state, 0, 2);
   lua_pushvalue(state, -3), lua_setfield(state, -2, "__index");
   lua_pushcfunction(state, [](lua_State* inside) {
-    return luaL_error(inside, "sets the global %s: keep persistent data in the state, and declare other variables as local",
+    return luaL_error(inside,
+                      "sets the global %s: keep lasting data in the state that the function receives, and declare other variables as local",
                       luaL_tolstring(inside, 2, nullptr));
   });
   lua_setfield(state, -2, "__newindex");

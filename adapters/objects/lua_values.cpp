@@ -447,6 +447,7 @@ void StateText::write_plain(lua_State* state, const Plain& plain, std::string& o
       return value_bytes::write_text({plain.text, plain.size}, out);
     default: break;
   }
+  if (plain.rounded && keeps_floats_ && !telling_) return value_bytes::write_number(plain.number, out);
   if (plain.rounded) as_if_read_ = false, lost_marks_ = true;
   if (plain.large) return value_bytes::write(Value(static_cast<std::uint64_t>(plain.integer)), out);
   if (plain.whole) return value_bytes::write_integer(plain.integer, out);
@@ -457,10 +458,7 @@ void StateText::write_plain(lua_State* state, const Plain& plain, std::string& o
 
 void StateText::write_table(lua_State* state, int index, std::string& out, int depth) {
   if (const auto refused = refused_.find(lua_topointer(state, index)); !telling_ && refused != refused_.end()) {
-    luaL_error(state,
-               "%s contains the table %s, which the script compares by identity; a state stores only copies of tables, so use a "
-               "string instead",
-               what_, refused->second.c_str());
+    luaL_error(state, "%s contains the table %s, %s", what_, refused->second.c_str(), why_refused_);
   }
   if (!telling_ && write_reference(lua_topointer(state, index), out)) return;
   if (depth == kDepthMax || gave_up_) {

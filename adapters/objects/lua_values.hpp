@@ -53,7 +53,10 @@ class StateText {
   /// restores the shared references. Raises an error for functions and for numbers that are not finite. The error calls the value `what`.
   void write(lua_State* state, int index, std::string& out, const char* what = "the state");
   /// Makes write() raise an error for these tables. `tables` maps their addresses to their names (lua_compared_tables.hpp).
-  void refuse_tables(std::map<const void*, std::string> tables) { refused_ = std::move(tables); }
+  /// `why` ends the error message.
+  void refuse_tables(std::map<const void*, std::string> tables, const char* why) { refused_ = std::move(tables), why_refused_ = why; }
+  /// Makes write() keep a float such as 2.0, which otherwise becomes an integer.
+  void keep_floats() { keeps_floats_ = true; }
   /// True if the table last passed to write() is equivalent to its deserialized copy, so the caller can reuse it and skip read().
   [[nodiscard]] bool as_if_read() const { return as_if_read_; }
   /// True if the last serialization lost information: a table was marked with unordered(), or a float such as 2.0 became an integer.
@@ -99,7 +102,8 @@ class StateText {
   InternTable<Written> all_written_;
   std::size_t written_from_ = 0;  // where the value begins in `out`
   const char* read_from_ = nullptr;
-  const char* what_ = "";
+  const char *what_ = "", *why_refused_ = "";
+  bool keeps_floats_ = false;
   bool read_shared_ = false;  // true once the current read() has put its list of shared tables in Lua's registry
   std::string text_;
   std::map<const void*, std::string> refused_;

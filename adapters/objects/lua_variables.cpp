@@ -69,6 +69,7 @@ void TopLevelVariables::record_value(lua_State* state, const char* name, int dep
   }
   if (!lua_istable(state, -1)) return;
   add(state, name, 0);
+  tables_.emplace(lua_topointer(state, -1), name);
   lua_pushnil(state);
   while (lua_next(state, -2) != 0) {
     record_value(state, depth == 0 && lua_type(state, -2) == LUA_TSTRING ? lua_tostring(state, -2) : name, depth + 1);

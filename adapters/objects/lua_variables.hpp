@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -17,6 +18,8 @@ class TopLevelVariables {
   void record(lua_State* state);
   /// Returns the name of a variable or table that has changed since record(), or null.
   [[nodiscard]] const std::string* changed(lua_State* state) const;
+  /// The recorded tables, by their addresses, with their names.
+  [[nodiscard]] const std::map<const void*, std::string>& tables() const { return tables_; }
 
  private:
   /// A table, or one upvalue of a function.
@@ -33,6 +36,7 @@ class TopLevelVariables {
 
   std::vector<Place> places_;
   std::set<const void*> recorded_;
+  std::map<const void*, std::string> tables_;
 };
 
 }  // namespace clio::lua

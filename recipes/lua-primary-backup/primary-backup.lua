@@ -9,10 +9,10 @@ protocol = {
   guarantees = { "linearizable" },
   writes = "primary",
   reads = "primary",
-  explore = "W,RR",
+  explore = "W,R",
   mutants = {
     ["early-ack"] = "the primary responds before the backups have the write",
-    ["dirty-reads"] = "the primary responds to a read at once, even with a write that the backups do not have yet",
+    ["one-backup"] = "the primary waits only for the fastest backup, although any backup may become the next primary",
   },
 }
 
@@ -28,6 +28,7 @@ end
 local function respond(node)
   local everywhere = node.store.position
   for _, backup in ipairs(node.view.backups) do everywhere = math.min(everywhere, node.held[backup] or -1) end
+  for _, held in pairs(mutant == "one-backup" and node.held or {}) do everywhere = math.max(everywhere, held) end
   if everywhere >= 0 then view_ready() end
   while node.waiting[1] and (node.waiting[1].position <= everywhere or mutant == "early-ack") do
     local done = table.remove(node.waiting, 1)
@@ -50,7 +51,6 @@ end
 function on_request(node, request)
   if node.view.primary ~= node.id then return redirect(request, node.view.primary) end
   if not has_lease() then return redirect(request) end -- another node may have taken over
-  if request.op == "read" and mutant == "dirty-reads" then return reply(request, { value = node.store.data[request.key] }) end
   if request.op == "write" then
     apply(node, request)
     for _, backup in ipairs(node.view.backups) do

@@ -55,6 +55,10 @@ class Scripts(RecipeTest):
         script.write_text(script.read_text().replace("applied(write, position)", ""))
         self.assertNotIn("synchronous", self.clio(1, "gate", "asked.json", "--seeds", "1"))
 
+    def test_a_search_in_which_nothing_succeeds_is_no_pass(self):
+        (self.folder / "silent.lua").write_text("protocol = { guarantees = { 'causal' } }\nfunction on_request() end")
+        self.assertIn("no write succeeds in any schedule", self.clio(3, "explore", "--protocol", "silent.lua"))
+
     def test_nodes_run_as_processes_and_a_mistake_ends_the_run(self):
         self.clio(0, "recipe", "copy", "lua-chain", "c")
         self.clio(0, "record", "--protocol", "c/chain.lua", "--runtime", "tcp", "--ops", "40", "-o", "run.jsonl")

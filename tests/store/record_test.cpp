@@ -84,7 +84,7 @@ TEST(Settings, FindWhatDoesNotFitTogether) {
   EXPECT_EQ(contradiction_in(config), "toy does not support the read mode \"quorum\"; it supports primary");
   config = toy_config();
   config.options.mutant = "sleepy";
-  EXPECT_EQ(contradiction_in(config), "toy has no mutant \"sleepy\"; its mutants are ");
+  EXPECT_EQ(contradiction_in(config), "toy has no mutant \"sleepy\"; it declares none");
   config = toy_config();
   config.options.write_quorum = 4;
   EXPECT_EQ(contradiction_in(config), "a quorum of 4 is larger than the number of nodes (3)");

@@ -56,7 +56,8 @@ TEST(ScenarioSteps, HaveThreeClientsOrAsManyAsTheyName) {
 
 TEST(ScenarioSteps, ThatAreImpossibleAreNamedWithTheReason) {
   EXPECT_EQ(fault_of_steps(kPaxosByHand, R"(["propose c0 n0 1", "drop prepare n0 n1", "deliver prepare n0 n1"])"),
-            R"(steps[2] is "deliver prepare n0 n1", but no "prepare" message from n0 to n1 is in flight)");
+            R"(steps[2] is "deliver prepare n0 n1", but no "prepare" message from n0 to n1 is in flight; )"
+            "messages in flight: prepare n0 n2");
 }
 
 TEST(ScenarioSteps, UseOnlyTheKeysOfTheirProtocol) {

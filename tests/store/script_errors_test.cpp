@@ -50,6 +50,7 @@ TEST(ScriptErrors, InTheDeclarationAreFoundWhenItIsLoaded) {
            {"protocol = { guarantees = {}, writes = 'local', reads = 'primary' }",
             "protocol.reads is \"primary\"; expected one of sticky, any"},
            {"protocol = { guarantees = {}, mutants = { 'early' } }", "protocol.mutants is [\"early\"]; expected names with descriptions"},
+           {"protocol = { guarantees = {} } function invariants() end", "invariants is not a handler; did you mean invariant?"},
            {"send(0, { type = 'a' })", "p.lua:1: only a handler"},
            {"while true do end", "p.lua:1: runs for too long"}}) {
     const Result<const Entry*, std::string> loaded = script_protocol("folder/p.lua", text + handler);
@@ -85,7 +86,11 @@ TEST(ScriptErrors, AreTheSameInTheSimulatorAndByHand) {
                                       {"string.seen = true", "string has changed"},
                                       {"words()", "an iterator has changed"},
                                       {"node.f = function() end", "the node's state contains a function"},
-                                      {"node.role = LEADER return node.role == LEADER", "the node's state contains the table LEADER"},
+                                      {"reply(request, { success = 0 })", "the field success must be true or false"},
+                                      {"reply(request, { success = false })", "only a cas can have success = false"},
+                                      {"explain(('%% %8p'):format('a'))", "an address would differ from run to run"},
+                                      {"error(tostring(on_request) .. '.')", "function.;"},
+                                      {"node.role = LEADER", "the node's state contains the table LEADER"},
                                       {"send(3, { type = 'a' })", "there is no node 3; expected 0 to 2"},
                                       {"send(1, { type = 'two words' })", "expected a table whose type is one word"},
                                       {"send(1, { type = 'a' })", "defines no function on_message"},
@@ -116,6 +121,12 @@ TEST(ScriptErrors, StopAStateOrAFloodThatKeepsGrowing) {
     const std::string script = "function on_request(node) " + sending + " end on_message = on_request";
     EXPECT_NE(error_in_simulation(script).find("the nodes send too many messages"), std::string::npos) << sending;
   }
+  const std::string timers =
+      "function on_request(node) node.n = (node.n or 0) + 2 set_timer(node.n, 1) set_timer(node.n + 1, 1) end on_timer = on_request";
+  EXPECT_NE(error_in_simulation(timers).find("too many timers"), std::string::npos);
+  const std::string at_start =
+      "function on_start() for _ = 1, 100 do broadcast({ type = 'a' }) end end function on_message() end function on_request() end";
+  EXPECT_NE(error_by_hand(at_start).find("too many messages"), std::string::npos);
 }
 
 TEST(ScriptErrors, IncludeAnInvariantThatChangesTheNodesOrReturnsFalse) {

@@ -5,6 +5,7 @@
 
 #include "adapters/formats/native/native.hpp"
 #include "checker/check.hpp"
+#include "checker/history/user_object.hpp"
 #include "src/simulator/scenario/fault_table.hpp"
 #include "src/store/hand/explore.hpp"
 #include "src/store/hand/hand_run.hpp"
@@ -138,7 +139,7 @@ TEST(ProtocolScripts, KeepOnlyWhatTheyPersistAndIterateInOrder) {
     end)")));
   take_steps(run, {"write c0 n0 7"});
   EXPECT_EQ(run.story().back(), "c0 asks n0 to write 7 to k0. n0 stores 7.");
-  EXPECT_EQ(run.cluster().host(Node{0}).protocol->facts(), (std::vector<Fact>{{"disk", "[]"}, {"order", "-12amz"}}));
+  EXPECT_EQ(run.cluster().host(Node{0}).protocol->facts(), (std::vector<Fact>{{"disk", "[]"}, {"order", "\"-12amz\""}}));
   take_steps(run, {"crash n0", "restart n0"});
   EXPECT_EQ(run.cluster().host(Node{0}).protocol->facts(), (std::vector<Fact>{{"disk", "{3: true, kept: [7]}"}}));
 }
@@ -200,6 +201,49 @@ TEST(ProtocolScripts, AreExploredBeyondARedirectionOfAClientThatStays) {
   };
   const Bounds bounds{.clients = accesses_of("WRR"), .crashes = 0};
   EXPECT_EQ(explore(for_run_by_hand(config), bounds, finds_its_write, [](const auto&) { return true; }).end, Exploration::End::violated);
+}
+
+/// Explores a script that stores values at n0. `more` defines the function is_stale(), after which a read finds nothing.
+Exploration explored_register(const std::string& more) {
+  RunConfig config = script_config("protocol = { guarantees = { 'linearizable' } }" + more + R"(
+    function on_request(node, request)
+      if node.id ~= 0 then return redirect(request, 0) end
+      if request.op == "write" then node.value = request.value end
+      reply(request, { value = not is_stale(node, request) and node.value or nil })
+    end)");
+  config.workload.sessions = 1;
+  config = for_run_by_hand(config);
+  const auto is_acceptable = [&](const RunResult& run) { return keeps_its_model(run, config); };
+  return explore(config, {.clients = accesses_of("WR"), .crashes = 0}, is_acceptable, [](const auto&) { return true; });
+}
+
+TEST(ProtocolScripts, AreExploredWithALongTimerBesideAPeriodicOne) {
+  const Exploration found = explored_register(R"(
+    function on_start() set_timer("tick", 10) set_timer("expire", 25) end
+    function on_timer(node, name) if name == "tick" then set_timer("tick", 10) else node.expired = true end end
+    function is_stale(node) return node.expired end)");
+  EXPECT_EQ(found.end, Exploration::End::violated);
+  EXPECT_EQ(std::ranges::count(found.steps, "timer n0 2", [](const Step& step) { return text_of(step); }), 1);
+}
+
+TEST(ProtocolScripts, KeepAWholeFloatWhenTheyAreCopied) {
+  const std::string script =
+      "function on_start(node) node.half = 4 / 2 end function is_stale(node) return math.type(node.half) == 'float' end";
+  EXPECT_EQ(explored_register(script).end, Exploration::End::violated);
+}
+
+TEST(ProtocolScripts, EndTheSearchIfEachMessageCausesAnother) {
+  EXPECT_THROW(static_cast<void>(explored_register(R"(
+    function on_message(_, message, from) send(from, { type = "ping", hops = message.hops + 1 }) end
+    function is_stale() send(1, { type = "ping", hops = 0 }) end)")),
+               UserObjectError);
+}
+
+TEST(ProtocolScripts, MoveAStickyClientToTheNodeThatTheyName) {
+  HandRun run(
+      for_run_by_hand(script_config("protocol = { guarantees = {}, reads = 'sticky' } function on_request(_, r) redirect(r, 2) end")));
+  take_steps(run, {"read c0 n0"});
+  EXPECT_TRUE(run.take(step_in("read c0 n1").value_or(Step())).starts_with("c0 stays at n2"));
 }
 
 TEST(StepsOnMessages, ListTheMessagesInFlightIfTheNameIsWrong) {

@@ -16,7 +16,12 @@ bool clients_stay(const RunConfig& config) {
 }
 
 HandClients::HandClients(const RunConfig& config)
-    : clients_(config.workload.sessions), reads_(config.reads), stay_(clients_stay(config)), writes_stay_(config.protocol->any_writer) {}
+    : clients_(config.workload.sessions),
+      reads_(config.reads),
+      stay_(clients_stay(config)),
+      writes_stay_(config.protocol->any_writer),
+      follows_redirects_(never_fails_over(config)),
+      nodes_(config.nodes) {}
 
 std::optional<Node> HandClients::home(const Step& request) const {
   return request.what == Step::What::read || writes_stay_ ? clients_[index(request.client)].home : std::nullopt;
@@ -45,7 +50,8 @@ bool HandClients::hear(Node from, const Reply& reply, Time now) {
   operation.response = now;
   if (answer.outcome == Outcome::uncertain) return true;
   const bool was_at_home = operation.command.operation == Operation::read || writes_stay_;
-  if (answer.outcome == Outcome::redirected && was_at_home) client.home.reset();
+  if (answer.outcome == Outcome::redirected && was_at_home && follows_redirects_)
+    client.home = answer.redirect != kNobody ? answer.redirect : node_at((index(client.at) + 1) % nodes_);
   operation.node = from;
   operation.status = answer.outcome == Outcome::ok ? Completed::Status::ok : Completed::Status::fail;
   if (answer.outcome != Outcome::ok) return true;

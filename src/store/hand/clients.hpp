@@ -56,7 +56,8 @@ class HandClients {
 
   std::vector<Client> clients_;
   Reads reads_;
-  bool stay_, writes_stay_;
+  bool stay_, writes_stay_, follows_redirects_;
+  std::size_t nodes_;
   std::vector<Recorded> operations_;
 };
 

@@ -7,6 +7,7 @@
 #include "src/store/manager/managed.hpp"
 #include "src/store/manager/manager.hpp"
 #include "src/store/protocols/fingerprint.hpp"
+#include "src/store/script/script.hpp"
 
 namespace clio::store {
 namespace {
@@ -16,13 +17,14 @@ constexpr Time kLongestWait = 8;
 /// Duelling proposers never fall silent, so rounds and their messages need an end.
 constexpr std::size_t kRoundsMax = 12, kPromptMessagesMax = 200;
 
-/// The protocol's own timer that is due first.
-std::optional<Timer> earliest_timer(const Cluster::Host& host) {
-  std::optional<Timer> earliest;
+/// The protocol's own timers, in the order in which they are due.
+std::vector<Timer> own_timers(const Cluster::Host& host) {
+  std::vector<Timer> timers;
   for (const auto& [timer, due] : host.timers) {
-    if (timer != Managed::kTimer && (!earliest || due < host.timers.at(*earliest))) earliest = timer;
+    if (timer != Managed::kTimer) timers.push_back(timer);
   }
-  return earliest;
+  std::stable_sort(timers.begin(), timers.end(), [&](Timer a, Timer b) { return host.timers.at(a) < host.timers.at(b); });
+  return timers;
 }
 
 void sync_disk(Cluster::Host& host) {
@@ -81,7 +83,7 @@ Cluster::Cluster(const Entry& entry, const Options& options) : entry_(&entry), o
   Prompt network;
   if (entry.managed) start(node_at(replicas()), network);
   for (std::size_t i = 0; i < replicas(); ++i) start(node_at(i), network);
-  network.deliver_all(*this);
+  if (!network.deliver_all(*this) && entry.script != nullptr) fail_for_flood(*entry.script, node_at(0));
   if (entry.managed) wait(network);  // the manager leaves a young view alone
 }
 
@@ -178,7 +180,7 @@ bool Cluster::allows(Step::What what, Node node) const {
   if (what == Step::What::wait) return entry_->managed;
   if (index(node) >= replicas()) return false;
   switch (what) {
-    case Step::What::timer: return earliest_timer(host(node)).has_value();
+    case Step::What::timer: return timers_to_fire(node) > 0;
     case Step::What::crash: return runs(node);
     case Step::What::restart: return !runs(node);
     case Step::What::isolate: return entry_->managed && !host(node).isolated;
@@ -187,11 +189,16 @@ bool Cluster::allows(Step::What what, Node node) const {
   }
 }
 
-void Cluster::take(Step::What what, Node node, Listener& listener) {
+std::size_t Cluster::timers_to_fire(Node node) const {
+  const std::size_t running = own_timers(host(node)).size();
+  return entry_->script != nullptr ? running : std::min<std::size_t>(running, 1);
+}
+
+void Cluster::take(Step::What what, Node node, Listener& listener, std::size_t nth) {
   CLIO_ASSERT(allows(what, node));
   if (what == Step::What::wait) return wait(listener);
   if (what == Step::What::restart) return start(node, listener);
-  if (what == Step::What::timer) return fire(node, earliest_timer(host(node)).value_or(Timer{}), listener);
+  if (what == Step::What::timer) return fire(node, own_timers(host(node)).at(nth - 1), listener);
   Host& mine = own(node);
   if (what == Step::What::crash) {
     mine.protocol.reset();

@@ -57,7 +57,9 @@ class Cluster {
   /// True if the step is possible now. `what` is timer, crash, restart, isolate, reconnect or wait.
   [[nodiscard]] bool allows(Step::What what, Node node) const;
   /// Takes a timer, crash, restart, isolate, reconnect or wait step. Precondition: allows(what, node).
-  void take(Step::What what, Node node, Listener& listener);
+  void take(Step::What what, Node node, Listener& listener, std::size_t nth = 1);
+  /// Returns how many of the node's timers can fire next. Any timer of a script can, because delays and jitter may put them in any order.
+  [[nodiscard]] std::size_t timers_to_fire(Node node) const;
 
   /// True if a client that is waiting for one of `nodes` would never get a response, although a majority is running and no more messages
   /// are lost. The check repeatedly fires all timers and delivers all new messages, until a state repeats.

@@ -16,6 +16,7 @@
 #include "checker/support/assert.hpp"
 #include "src/store/hand/hand_run.hpp"
 #include "src/store/hand/transitions.hpp"
+#include "src/store/script/script.hpp"
 
 namespace clio::store {
 namespace {
@@ -24,7 +25,7 @@ using Move = Transitions::Move;
 using End = Exploration::End;
 
 constexpr std::uint32_t kStatesBetweenQuestions = 4096;
-constexpr std::size_t kPastBytes = 2048;
+constexpr std::size_t kPastBytes = 2048, kMessagesMax = 5000;
 
 /// A state is a row of words: these, then the hosts, then the messages in ascending order.
 enum Word : std::uint8_t { kPast, kDecided, kCrashes, kTimeouts, kWaits, kIsolations, kHosts };
@@ -88,6 +89,7 @@ class Search {
       planned.step.what = move.what;
       if (asks(move)) planned.step = request_of(pasts_[states_[before][kPast]], move);
       planned.step.node = node_at(move.node);
+      if (move.what == Step::What::timer) planned.step.nth = move.item + 1;
       if (move.what == Step::What::deliver) {
         const Transitions::Message& message = transitions_.message(move.item);
         planned.step.node = message.from;
@@ -137,7 +139,8 @@ class Search {
       if ((!bound || row[*bound] > 0) && transitions_.cluster(hosts).allows(what, node)) follow(state, {what, at(node), 0}, bound);
     };
     for (const Node node : replicas) {
-      offer(Step::What::timer, node, kTimeouts);
+      const std::size_t timers = row[kTimeouts] == 0 ? 0 : transitions_.cluster(hosts).timers_to_fire(node);
+      for (std::uint32_t timer = 0; timer < timers; ++timer) follow(state, {Step::What::timer, at(node), timer}, kTimeouts);
       offer(Step::What::crash, node, kCrashes);
       offer(Step::What::isolate, node, kIsolations);
       if (!transitions_.runs(hosts, node)) offer(Step::What::restart, node, {});
@@ -219,6 +222,7 @@ class Search {
       if (!transitions_.runs(hosts(), node_at(move.node))) continue;
       const Transitions::Outcome& arrival = transitions_.outcome(hosts(), move);
       if (arrival.changed.empty() && arrival.replies.empty()) add(arrival.sent);
+      if (config_.protocol->script != nullptr && row_.size() > kMessagesMax) fail_for_flood(*config_.protocol->script, node_at(move.node));
     }
   }
 

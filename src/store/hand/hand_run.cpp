@@ -122,6 +122,8 @@ std::string HandRun::objection(const Step& step) const {
       return client + " stays at " + node_name(home) + "; set \"reads\" to \"any\" to let clients move";
     return cluster_.runs(step.node) ? "" : node + " is down";
   }
+  const bool is_timer = step.what == Step::What::timer && cluster_.allows(step.what, step.node);
+  if (is_timer && step.nth > cluster_.timers_to_fire(step.node)) return node_name(step.node) + " has no such timer that can fire next";
   if (cluster_.allows(step.what, step.node)) return {};
   if (step.what == Step::What::restart) return node + " is not down";
   if (step.what == Step::What::crash || step.what == Step::What::timer)
@@ -172,7 +174,7 @@ void HandRun::carry_out(const Step& step, Recorder& recorder) {
     case Step::What::write: recorder.tell(request + "to write " + std::to_string(step.value) + key_words(" to ", step, config_)); break;
     case Step::What::propose: recorder.tell(request + "to propose " + std::to_string(step.value)); break;
     case Step::What::read: recorder.tell(request + "for the value" + key_words(" of ", step, config_)); break;
-    case Step::What::timer: recorder.tell("The timer of " + node + " fires"); break;
+    case Step::What::timer: recorder.tell((step.nth == 1 ? "The timer of " : "A later timer of ") + node + " fires"); break;
     case Step::What::isolate: recorder.tell(node + " is disconnected from the manager"); break;
     case Step::What::reconnect: recorder.tell(node + " is reconnected to the manager"); break;
     case Step::What::crash:
@@ -189,7 +191,7 @@ void HandRun::carry_out(const Step& step, Recorder& recorder) {
   if (begins_operation(step.what))
     cluster_.hand(step.node, recorder.begin(step), recorder);
   else
-    cluster_.take(step.what, step.node, recorder);
+    cluster_.take(step.what, step.node, recorder, step.nth);
 }
 
 std::vector<Step> HandRun::possible() const {

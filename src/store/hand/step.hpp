@@ -28,7 +28,7 @@ struct Step {
     deliver,    ///< a message reaches the node `to`, or is lost if that node is down
     drop,       ///< a message is lost
     duplicate,  ///< a copy of a message is put in flight
-    timer,      ///< the earliest timer of `node` fires
+    timer,      ///< the `nth` timer of `node` fires, in the order in which they are due
     crash,      ///< `node` loses everything that it has not synced, and the clients that are waiting for it give up
     restart,
     isolate,  ///< `node` is disconnected from the membership manager
@@ -42,7 +42,7 @@ struct Step {
   Key key = 0;  ///< for write and read; the text omits key 0
   std::int64_t value = 0;
   std::string message = {};  ///< the message's name, as in traces
-  std::size_t nth = 1;       ///< selects among the messages in flight with this name, sender and receiver; 1 is the oldest
+  std::size_t nth = 1;       ///< selects among the messages in flight with this name, sender and receiver (1 is the oldest), or a timer
 
   friend bool operator==(const Step&, const Step&) = default;
 };

@@ -79,7 +79,7 @@ Transitions::Outcome Transitions::work_out(Hosts hosts, Move move) {
     case Step::What::write:
     case Step::What::propose:
     case Step::What::read: cluster_.hand(node, requests_[move.item], collector); break;
-    default: cluster_.take(move.what, node, collector);
+    default: cluster_.take(move.what, node, collector, move.item + 1);
   }
   for (const Node one : NodeSet::first(hosts.size())) {
     const std::shared_ptr<const Cluster::Host>& host = cluster_.shared_hosts()[index(one)];

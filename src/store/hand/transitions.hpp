@@ -27,7 +27,7 @@ class Transitions {
     std::string bytes;
     bool only_affects_timers = false;
   };
-  /// A step in compact form. `item` is the number of the message or client request that the step delivers.
+  /// A step in compact form. `item` is the number of the message or client request that the step delivers, or of the node's timer.
   struct Move {
     Step::What what = Step::What::wait;
     std::uint8_t node = 0;

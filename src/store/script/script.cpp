@@ -29,6 +29,7 @@ class ScriptProtocol {
     declared_ = runner.declaration();
     if (!declared_.is_object()) fail(R"(declares no protocol; expected a line such as: protocol = { guarantees = { "sequential" } })");
     if (!runner.defines(Handler::request)) fail("defines no function on_request(node, request)");
+    for (const std::string& name : runner.other_functions()) expect_no_misspelt_handler(runner, name);
     declared_.each_member([&](const std::string& name, const clio::Value&) {
       expect_one_of({"about", "guarantees", "writes", "reads", "cas", "mutants", "explore"}, name, "protocol has the field");
     });
@@ -67,6 +68,15 @@ class ScriptProtocol {
     const std::string hint = did_you_mean(word, known);
     const std::string all = list_words(known, [](std::string_view one) { return std::string(one); });
     fail(where + " " + clio::Value(std::string(word)).to_json() + "; " + (hint.empty() ? "expected one of " + all : hint));
+  }
+
+  /// Without these two handlers, a script still runs, and less would be tested.
+  void expect_no_misspelt_handler(const ScriptRunner& runner, std::string_view name) const {
+    Words missing;
+    if (!runner.defines(Handler::invariant)) missing.emplace_back("invariant");
+    if (!runner.defines(Handler::start)) missing.emplace_back("on_start");
+    const std::string hint = did_you_mean(name, missing);
+    if (!hint.empty()) fail("the global function " + std::string(name) + " is not a handler; " + hint + " Otherwise declare it as local");
   }
 
   [[nodiscard]] std::string_view text_of_field(const std::string& field, std::string_view otherwise) const {
@@ -138,8 +148,8 @@ const Entry& without_directories(const Entry& protocol) {
 }
 
 void fail_for_flood(const Script& script, Node sender) {
-  throw UserObjectError(script.name + ": the nodes send too many messages, " + node_name(sender) +
-                        " the latest: does each message cause another?");
+  throw UserObjectError(script.name + ": the nodes send too many messages or set too many timers, " + node_name(sender) +
+                        " the latest: does each one cause others?");
 }
 
 }  // namespace clio::store

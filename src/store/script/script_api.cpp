@@ -76,8 +76,18 @@ void expect_fields_of_result(lua_State* state) {
   for (lua_pushnil(state); lua_next(state, 2) != 0; lua_pop(state, 1)) {
     const std::string_view name = lua_type(state, -2) == LUA_TSTRING ? lua_tostring(state, -2) : "";
     const bool is_known = name == "value" || name == "context" || name == "version" || name == "success";
-    luaL_argcheck(state, is_known, 2, "a result may have only the fields value, context, version and success");
+    constexpr const char* kWrong = "a result may have only the fields value, context, version and success, but not '%s'";
+    if (!is_known) luaL_argerror(state, 2, lua_pushfstring(state, kWrong, luaL_tolstring(state, -2, nullptr)));
   }
+}
+
+bool success_of_result(lua_State* state) {
+  const int type = lua_getfield(state, 2, "success");
+  luaL_argcheck(state, type == LUA_TNIL || type == LUA_TBOOLEAN, 2, "the field success must be true or false");
+  if (type == LUA_TNIL || lua_toboolean(state, -1) != 0) return true;
+  const bool is_cas = lua_getfield(state, 1, "op") != LUA_TSTRING || std::string_view(lua_tostring(state, -1)) == "cas";
+  luaL_argcheck(state, is_cas, 2, "only a cas can have success = false; to refuse a request, call redirect()");
+  return false;
 }
 
 }  // namespace
@@ -157,9 +167,12 @@ void ScriptApi::push_timer(lua_State* state, Timer timer) { tables_.read(state, 
 const std::string& ScriptApi::bytes_of_value(lua_State* state, int index, const char* what) {
   bytes_.clear();
   tables_.write(state, index, bytes_, what);
-  if (bytes_.size() > kScriptTableBytesMax)
-    luaL_error(state, "%s is larger than %d MB", what, static_cast<int>(kScriptTableBytesMax >> 20));
+  expect_small(state, bytes_, what);
   return bytes_;
+}
+
+void ScriptApi::expect_small(lua_State* state, std::string_view bytes, const char* what) {
+  if (bytes.size() > kScriptTableBytesMax) luaL_error(state, "%s is larger than %d MB", what, static_cast<int>(kScriptTableBytesMax >> 20));
 }
 
 void ScriptApi::spend(lua_State* state, std::size_t bytes) {
@@ -183,6 +196,10 @@ const std::string& ScriptApi::message_argument(lua_State* state, int index) {
 /// Returns a number for the name in the first argument, and leaves the serialized name in bytes_. Managed reserves a higher number.
 std::uint64_t ScriptApi::name_argument(lua_State* state) {
   luaL_argexpected(state, lua_type(state, 1) == LUA_TSTRING || integer_at(state, 1), 1, "a string or an integer as the name");
+  if (const Value number = integer_at(state, 1)) {  // 2.0 is the same name as 2
+    lua_pushinteger(state, *number);
+    lua_replace(state, 1);
+  }
   return run::hash_of(bytes_of_value(state, 1, "the name")) >> 1;
 }
 
@@ -221,7 +238,7 @@ int ScriptApi::reply(lua_State* state) {
     expect_fields_of_result(state);
     answer_.value = integer_field(state, 2, "value");
     answer_.version = static_cast<Version>(integer_field(state, 2, "version").value_or(0));
-    answer_.success = lua_getfield(state, 2, "success") == LUA_TNIL || lua_toboolean(state, -1) != 0;
+    answer_.success = success_of_result(state);
     read_context(state);
   }
   spend(state, 0);

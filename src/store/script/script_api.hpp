@@ -43,6 +43,7 @@ class ScriptApi {
   void push_timer(lua_State* state, Timer timer);
   /// Serializes the value at `index`, and calls it `what` in errors. The result is valid until the script runs again.
   const std::string& bytes_of_value(lua_State* state, int index, const char* what);
+  static void expect_small(lua_State* state, std::string_view bytes, const char* what);
 
  private:
   template <int (ScriptApi::*kFunction)(lua_State*)>

@@ -4,6 +4,7 @@
 #include "src/store/script/script_node.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <utility>
 
 #include "checker/history/user_object.hpp"
@@ -45,15 +46,26 @@ Shown abridged(const Shown& value, std::string_view left_out = "") {
 }
 
 /// Returns JSON without the quotes, and with spaces at which a line may break. A long text is cut.
-std::string plain_words(const Shown& value) {
-  constexpr std::size_t kLengthMax = 300;
-  std::string words;
-  for (const char letter : value.to_json()) {
-    if (words.size() >= kLengthMax && (letter & 0xC0) != 0x80) return words + " ...";
-    if (letter != '"') words += letter;
-    if (letter == ',' || letter == ':') words += ' ';
+/// Like JSON, but names and plain words have no quotes.
+std::string all_plain_words(const Shown& value) {
+  const std::string* const text = value.as_string();
+  const bool begins_with_letter = text != nullptr && std::isalpha(static_cast<unsigned char>((*text)[0])) != 0;
+  if (begins_with_letter && text->find_first_of(",:{}[]\"\n") == std::string::npos) return *text;
+  std::string parts;
+  const auto add = [&](const std::string& part) { parts += (parts.empty() ? "" : ", ") + part; };
+  if (value.as_array() != nullptr) {
+    for (const Shown& element : *value.as_array()) add(all_plain_words(element));
+    return '[' + parts + ']';
   }
-  return words;
+  value.each_member([&](const std::string& name, const Shown& member) { add(name + ": " + all_plain_words(member)); });
+  return parts.empty() ? value.to_json() : '{' + parts + '}';
+}
+
+std::string plain_words(const Shown& value) {
+  const std::string words = all_plain_words(value);
+  std::size_t end = 300;
+  while (end < words.size() && (words[end] & 0xC0) == 0x80) ++end;
+  return words.substr(0, end) + (end < words.size() ? " ..." : "");
 }
 
 class ScriptNode final : public ManagedProtocol {

@@ -11,7 +11,6 @@
 #include <map>
 #include <utility>
 
-#include "adapters/objects/lua_compared_tables.hpp"
 #include "adapters/objects/lua_library.hpp"
 #include "adapters/objects/lua_sandbox.hpp"
 #include "adapters/objects/lua_tokens.hpp"
@@ -50,7 +49,8 @@ void ScriptRunner::guarded(const Function& function, Body body) {
 ScriptRunner::ScriptRunner(const Script& script, const std::string& mutant)
     : script_(script), notes_snapshots_(lua::Tokens(script.text).contain("applied_snapshot")), api_(tables_, notes_snapshots_) {
   lua_State* const state = lua_.state();
-  lua::ComparedTables compared(script.text);
+  tables_.keep_floats();
+  states_.keep_floats();
   guarded({}, [&] {
     lua::open_library(state, tables_);
     api_.open(state);
@@ -58,7 +58,6 @@ ScriptRunner::ScriptRunner(const Script& script, const std::string& mutant)
     lua_setglobal(state, "mutant");
     lua::run_script(state, script_.name, script_.text);
     note_functions();
-    compared.find(state);
     lua::freeze_globals(state);
     variables_.record(state);
     lua_pushglobaltable(state);
@@ -67,7 +66,7 @@ ScriptRunner::ScriptRunner(const Script& script, const std::string& mutant)
     write_shown();
   });
   declaration_ = value_bytes::value_of(bytes_);
-  tables_.refuse_tables(std::move(compared).found());
+  states_.refuse_tables(variables_.tables(), "which all nodes share; store a string or a new table instead");
 }
 
 std::shared_ptr<ScriptRunner> ScriptRunner::shared(const Script& script, const std::string& mutant) {
@@ -91,6 +90,11 @@ void ScriptRunner::note_functions() {
     lua_getinfo(state, ">S", &about);
     functions_.at(i) = {luaL_ref(state, LUA_REGISTRYINDEX), about.linedefined};
   }
+  for (lua_pushnil(state); lua_next(state, -2) != 0; lua_pop(state, 1)) {
+    if (lua_type(state, -2) != LUA_TSTRING || !lua_isfunction(state, -1) || lua_iscfunction(state, -1) != 0) continue;
+    other_functions_.emplace(lua_tostring(state, -2));
+  }
+  for (const char* name : kHandlerNames) other_functions_.erase(name);
 }
 
 void ScriptRunner::handle(ScriptState& node, const Input& input, HandlerCall& call) {
@@ -145,11 +149,13 @@ void ScriptRunner::push_arguments(const Input& input) {
 /// The node's table is on top of the stack.
 void ScriptRunner::finish_step(ScriptState& node) {
   ++node.steps;
-  if (node.kept == Kept::as_bytes) {
-    node.bytes = api_.bytes_of_value(lua_.state(), -1, "the node's state");
-  } else if (std::has_single_bit(node.steps)) {
+  if (node.kept == Kept::as_bytes || std::has_single_bit(node.steps)) {
     bytes_.clear();
-    tables_.write(lua_.state(), -1, bytes_, "the node's state");
+    states_.write(lua_.state(), -1, bytes_, "the node's state");
+  }
+  if (node.kept == Kept::as_bytes) {
+    ScriptApi::expect_small(lua_.state(), bytes_, "the node's state");
+    node.bytes = bytes_;
   }
   ++steps_;
   if (node.kept == Kept::as_bytes || std::has_single_bit(steps_) || steps_ % kStepsBetweenChecks == 0) expect_unchanged_variables();

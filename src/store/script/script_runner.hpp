@@ -3,6 +3,7 @@
 #include <array>
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -41,6 +42,8 @@ class ScriptRunner {
   /// The script's table `protocol`.
   [[nodiscard]] const clio::Value& declaration() const { return declaration_; }
   [[nodiscard]] bool defines(Handler handler) const { return function_of(handler).line != 0; }
+  /// The names of the script's global functions that are not handlers.
+  [[nodiscard]] const std::set<std::string>& other_functions() const { return other_functions_; }
   /// True if the script reports state transfers with applied_snapshot().
   [[nodiscard]] bool notes_snapshots() const { return notes_snapshots_; }
 
@@ -75,10 +78,11 @@ class ScriptRunner {
   const Script& script_;
   const bool notes_snapshots_;
   lua::Interpreter lua_;
-  lua::StateText tables_;
+  lua::StateText tables_, states_;
   lua::TopLevelVariables variables_;
   ScriptApi api_;
   std::array<Function, 6> functions_;
+  std::set<std::string> other_functions_;
   clio::Value declaration_;
   std::uint64_t steps_ = 0, invariant_calls_ = 0;
   std::string bytes_, bytes_before_;  ///< members, because a Lua error jumps over destructors

@@ -18,6 +18,7 @@ sed 's/"k0"/"x"/' quorum.jsonl >history.jsonl
 for copy in runs/one.jsonl run.jsonl small.jsonl big.jsonl logs/client.jsonl; do cp history.jsonl $copy; done
 cp "$ROOT/docs/examples/store_buffering.txt" program.txt
 cp "$ROOT/docs/examples/store/node.py" "$ROOT/docs/examples/store/client.py" .
+cp "$ROOT/recipes/lua-chain/chain.lua" .
 ln -s "$ROOT/histories" .
 head -n 5 "$ROOT/tests/apps/cli/inputs/torn.rec" | sed s/null/1/ >run.rec
 echo '{"clio_gate": 1, "seeds": {"count": 8}, "subjects": [{"name": "store", "protocol": "quorum"}]}' >gate.json

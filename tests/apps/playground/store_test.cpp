@@ -101,7 +101,8 @@ TEST(PlaygroundStore, OffersNothingAfterTheLongestRun) {
 
 TEST(PlaygroundStore, NamesAStepThatIsNotPossible) {
   EXPECT_EQ(paxos_with_a_proposal().take({"deliver accept n0 n1"}).at(0)["problem"]["message"],
-            "steps[1] is \"deliver accept n0 n1\", but no \"accept\" message from n0 to n1 is in flight");
+            "steps[1] is \"deliver accept n0 n1\", but no \"accept\" message from n0 to n1 is in flight; "
+            "messages in flight: prepare n0 n1, prepare n0 n2");
 }
 
 TEST(PlaygroundStore, SaysWhatIsWrongWithAQuestion) {

@@ -53,6 +53,7 @@ std::string explored_bounds(const ExploreRequest& request) {
   parts.push_back(counted(bounds.steps, "step"));
   return "at most " + listed(parts) + "." + (bounds.crashes > 0 ? " A crashed node may restart or stay down." : "") +
          " Messages may be delayed, lost or duplicated any number of times." +
+         (request.config.protocol->script != nullptr ? " Timers fire in any order. No node crashes within a handler." : "") +
          (request.config.protocol->managed ? " Heartbeats arrive immediately, unless the node is disconnected." : "");
 }
 
@@ -87,7 +88,7 @@ std::string explored_failure(const FailingSchedule& failure, const Palette& pale
     }
   }
   if (failure.scenario.config.protocol->script != nullptr)
-    return text + "\n  To step through this schedule, save it with -o, and open that file in the playground.\n";
+    return text + "\n  To step through this schedule, open the file that -o writes in the playground.\n";
   return text + "\n  Step through this schedule in the playground:\n    clio.html" + explored_link(failure.scenario) + '\n';
 }
 

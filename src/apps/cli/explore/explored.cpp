@@ -5,6 +5,7 @@
 #include "src/apps/cli/explore/explored.hpp"
 
 #include <algorithm>
+#include <set>
 #include <stdexcept>
 
 #include "checker/check.hpp"
@@ -30,6 +31,17 @@ std::string failure_shown(SearchEnd end, const FailingSchedule& replay) {
   if (end == SearchEnd::disagreed && !replay.broken.empty()) return "two values are decided";
   if (end == SearchEnd::broken && !replay.broken.empty()) return "the invariant is broken";
   if (end == SearchEnd::stuck && !replay.stuck.empty()) return "a client waits for ever";
+  return {};
+}
+
+/// A script that never responds satisfies every model. Empty if each kind of operation has succeeded in some schedule.
+std::string never_answered(const store::Bounds& bounds, const std::set<store::Operation>& answered) {
+  for (const std::vector<store::Access>& client : bounds.clients) {
+    for (const store::Access& one : client) {
+      if (answered.contains(one.operation)) continue;
+      return "no " + std::string(name_of(one.operation)) + " succeeds in any schedule; call reply(), or raise --timeouts or --steps";
+    }
+  }
   return {};
 }
 
@@ -85,7 +97,11 @@ Explored explore_schedules(const ExploreRequest& request, const Limits& limits) 
   const auto start = std::chrono::steady_clock::now();
   Explored explored;
   const Header header = header_by_hand(request.config);
+  std::set<store::Operation> answered;
   const auto acceptable = [&](const store::RunResult& run) {
+    for (const store::Recorded& one : run.operations) {
+      if (one.status == store::Completed::Status::ok) answered.insert(one.command.operation);
+    }
     const std::vector<Verdict> verdicts = check(history_of(run, request.config, header), request.models, {.explain = false});
     if (first_with_answer(verdicts, Answer::violated) != nullptr) return false;
     const Verdict* open = first_with_answer(verdicts, Answer::unknown);
@@ -114,6 +130,9 @@ Explored explore_schedules(const ExploreRequest& request, const Limits& limits) 
     explored.reason = budget.reason();
   } else if (explored.search.end != SearchEnd::confirmed) {
     explored.failure = replay_failure(request, explored.search);
+  } else if (request.config.protocol->script != nullptr) {
+    explored.reason = never_answered(bounds, answered);
+    if (!explored.reason.empty()) explored.search.end = SearchEnd::stopped;
   }
   explored.spent = std::chrono::steady_clock::now() - start;
   return explored;

@@ -78,7 +78,7 @@ Recipe recipe_named(const std::string& name) {
 void list_recipes(std::ostream& out) {
   for (const Recipe& recipe : shipped_recipes()) {
     const gate::Provision provision = gate::provision_of(recipe, {}, platform::own_program());
-    out << padded(recipe.name(), 15) << recipe.about << "\n" << padded("", 15) << (provision.missing() == 0 ? "ready: " : "needs: ");
+    out << padded(recipe.name(), 20) << recipe.about << "\n" << padded("", 20) << (provision.missing() == 0 ? "ready: " : "needs: ");
     for (std::size_t i = 0; i < recipe.needs.size(); ++i)
       out << (i == 0 ? "" : ", ") << recipe.needs[i].name << (provision.versions[i] ? "" : " (missing)");
     out << "\n" << std::flush;

@@ -50,7 +50,6 @@ Examples:
   clio record --client 'python3 client.py' --clients 8 --ops 2000 -o run.jsonl
   clio record --protocol quorum --nodes 5 --faults all --seed 7 -o run.jsonl
   clio record --protocol async-primary-backup --faults crash,loss=0.05 -o run.jsonl
-  clio record --protocol chain.lua --faults swarm -o run.jsonl
   clio record --scenario histories/lecture/scenarios/async_failover.json
 
 Exit status:
