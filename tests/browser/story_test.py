@@ -147,12 +147,14 @@ class StoryTest(ReportTest):
         self.assertRegex(self.text("[aria-current] .story-known"),
                          "(?s)n0 acknowledged.*write 2 to k0.*The next messages between n0 and n1.*you are in sync")
 
-    def test_the_summary_shows_an_overtaken_message_and_what_its_receiver_logged(self):
-        usual = [event for i in range(8) for event in message(4_200_000 + 1000 * i * i, 0, 1, body=f"newer {'x' * i}")]
-        self.open_run("late", [*message(4_100_000, 0, 1, took=900_000, body=HOSTILE[0]), *usual, logged(5_000_100, 1, "back to term 1")])
-        self.assertRegex(self.text(".story-struck"), r"(?s)n0 → n1 \(late, sent at 4.1.*<script>.*logged next: .*back to term 1")
-        self.assertNotIn("passes", self.text(".story-struck"))
-        self.browser.click(".story-struck button")
+    def test_the_summary_shows_what_the_reading_node_received(self):
+        read = {"operation": 2, "session": 1, "request": 1}
+        replies = [event for i in range(3) for event in message(6_000_010 + 10 * i, 0, 1, took=5, body=HOSTILE[0])]
+        self.open_run("received", [*message(4_100_000, 0, 2, took=900_000, body="late"), {"at": 6_000_000, "event": "invoked", **read}, *replies,
+                                   {"at": 6_001_000, "event": "completed", **read, "node": 1, "answered": 6_000_800}])
+        self.assertRegex(self.text(".story-received"), r"(?s)n1 received.*from n0, 3 times: .*<script>.*nothing from n2")
+        self.assertIsNone(self.text(".story-struck"))
+        self.browser.click(".story-received button")
         self.assertIn("<script>", self.text("[aria-current]"))
         self.assertIsNone(self.value("window.broken"))
 

@@ -111,7 +111,7 @@ class Holds(unittest.TestCase):
         script = next(self.folder.glob("clio-gate/latest/**/repro.sh"))
         self.assertIn(sentence[0], script.with_name("report.html").read_text())
         self.run_program(script, statuses=[1])
-        entry = json.loads(re.search(r'"known": (\{.*?\})', said)[1])
+        entry = json.loads(re.search(r"```json\n(.*)", (self.folder / "clio-gate/latest/summary.md").read_text())[1])
         self.assertIn("threads", entry["by"])
         seed = int(re.search(r"under seed (\d+)", said)[1])
         self.gate(STORE + "append-gap", 0, seeds=seed, known=[entry])

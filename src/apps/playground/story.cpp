@@ -22,8 +22,9 @@ using EventKind = run::TraceEvent::What;
 using FaultKind = run::Fault::Kind;
 
 /// The fault that begins or heals with this event.
-const run::Fault& fault_of(const run::TraceEvent& event, const store::RunResult& run) {
-  return *std::find_if(run.schedule.begin(), run.schedule.end(), [&](const run::Fault& fault) { return text_of(fault) == event.text; });
+const run::Fault& fault_of(const run::TraceEvent& event, const store::RunResult& run, const run::Roles& naming) {
+  return *std::find_if(run.schedule.begin(), run.schedule.end(),
+                       [&](const run::Fault& fault) { return text_of(fault, naming) == event.text; });
 }
 
 std::string story_node(store::Node node, const store::RunConfig& config) {
@@ -176,7 +177,8 @@ std::string StoreStory::sentence(std::size_t number) const {
       return client + " receives a response (" + scene_outcome(operation, config_) + ")";
     }
     case EventKind::fault:
-    case EventKind::healed: return fault_sentence(fault_of(*event, timeline_.run), event->what == EventKind::fault, config_);
+    case EventKind::healed:
+      return fault_sentence(fault_of(*event, timeline_.run, config_.naming()), event->what == EventKind::fault, config_);
     case EventKind::started: return node + " restarts";
     case EventKind::stopped: return node + " crashes";
     case EventKind::sent:
@@ -203,7 +205,7 @@ void StoreStory::replay(std::size_t number, Scene& scene) const {
   if (what == EventKind::completed) scene.clients[store::index(event->token.session)] = {};
   if (what == EventKind::asked) scene.clients[store::index(event->token.session)].at = event->node;
   if ((what != EventKind::fault && what != EventKind::healed) || !config_.protocol->managed) return;
-  const run::Fault& fault = fault_of(*event, timeline_.run);
+  const run::Fault& fault = fault_of(*event, timeline_.run, config_.naming());
   if (fault.kind != FaultKind::partition || fault.cut != run::Cut::symmetric) return;
   const bool manager_side = fault.side.contains(store::node_at(config_.nodes));
   for (const store::Node node : store::NodeSet::first(config_.nodes)) {
@@ -253,7 +255,8 @@ Scene StoreStory::scene(std::size_t position) const {
   }
   scene.run = position == length() ? timeline_.run : run_until(over);
   for (run::TraceEvent& event : scene.run.trace) {  // worded as in the history, or the page would draw each fault twice
-    if (event.what == EventKind::fault || event.what == EventKind::healed) event.text = label_of(fault_of(event, timeline_.run));
+    if (event.what == EventKind::fault || event.what == EventKind::healed)
+      event.text = label_of(fault_of(event, timeline_.run, config_.naming()));
   }
   scene.stuck = scene.run.unavailable;
   return scene;

@@ -19,4 +19,12 @@ RunResult prepared(const RunConfig& config) {
   return run;
 }
 
+run::Roles RunConfig::naming() const {
+  if (!protocol->managed) return {};
+  run::Role all{.name = "node", .nodes = nodes + 1};
+  for (const Node node : NodeSet::first(nodes)) all.node_names.push_back(node_name(node));
+  all.node_names.emplace_back("manager");
+  return {all};
+}
+
 }  // namespace clio::store

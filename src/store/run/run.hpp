@@ -49,6 +49,8 @@ struct Setup {  // NOLINT(clang-analyzer-core.uninitialized.Assign): the analyze
 /// Everything that decides a simulated run. The same configuration gives the same run, byte for byte.
 struct RunConfig : run::Scenario, Setup {
   [[nodiscard]] Options protocol_options() const { return {options, nodes}; }
+  /// Names the replicas n0, n1, ... and the node after them "manager". Empty if the protocol has no manager.
+  [[nodiscard]] run::Roles naming() const;
 };
 
 /// An operation as its client saw it. Times are virtual; ids are positions in order of invocation.

@@ -125,7 +125,7 @@ void Simulation::start(Node node) {
   machine.protocol = manager ? make_manager(config_.protocol_options()) : config_.protocol->replica(node, config_.protocol_options());
   if (!manager) protocols_[index(node)] = machine.protocol.get();
   ++machine.life;
-  if (config_.trace) trace({.at = now_, .what = TraceEvent::What::started, .node = node});
+  if (config_.trace) trace({.at = now_, .what = TraceEvent::What::started, .node = node, .text = manager ? "manager" : ""});
   step(node, Started{&machine.durable, machine.life, machine.member});
 }
 
@@ -231,6 +231,8 @@ void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t fr
     } else if (const auto* timer = std::get_if<SetTimer>(&effect)) {
       const std::uint64_t number = ++machine.timers_set & 0xFFFFFFFFu;
       machine.timers[static_cast<std::uint64_t>(timer->timer)] = number;
+      ++timers_set_;
+      if (config_.protocol->script != nullptr && is_flooded()) fail_for_flood(*config_.protocol->script, node_at(who));
       Time delay = timer->delay;
       if (timer->jitter > 0) delay += random_.fork(run::kTimers).fork((static_cast<std::uint64_t>(who) << 32) + machine.timers_set).between(0, timer->jitter);
       events_.add({.at = now_ + machine.real(std::max<Time>(0, delay)), .kind = Event::Kind::timer, .who = who,
@@ -353,11 +355,11 @@ void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std
   put({from, to, fate.number, false, std::move(content)}, fate.delay);
 }
 
-/// True if the messages in flight need too much memory, or if far more have been sent than any protocol needs.
+/// True if the messages in flight need too much memory, or if there have been far more messages and timers than any protocol needs.
 bool Simulation::is_flooded() const {
   constexpr std::uint64_t kBytesInFlightMax = std::uint64_t{256} << 20, kMessagesAtFirst = 100'000, kMessagesOfALink = 10;
   const std::uint64_t occasions = run_.operations.size() + static_cast<std::uint64_t>(now_ / kMillisecond);
-  return bytes_in_flight_ > kBytesInFlightMax || run_.count.sent > kMessagesAtFirst + kMessagesOfALink * machines_.size() * machines_.size() * occasions;
+  return bytes_in_flight_ > kBytesInFlightMax || run_.count.sent + timers_set_ > kMessagesAtFirst + kMessagesOfALink * machines_.size() * machines_.size() * occasions;
 }
 
 MessageUnderWay Simulation::take_message(std::uint64_t place) {
@@ -431,8 +433,8 @@ void Simulation::due(Time at, std::size_t fault, bool begins) {
 
 void Simulation::announce(const Fault& fault, bool begins) {
   if (!config_.trace) return;
-  TraceEvent event{.at = now_, .what = begins ? TraceEvent::What::fault : TraceEvent::What::healed, .text = text_of(fault)};
-  if (begins) event.label = label_of(fault);
+  TraceEvent event{.at = now_, .what = begins ? TraceEvent::What::fault : TraceEvent::What::healed, .text = text_of(fault, config_.naming())};
+  if (begins) event.label = label_of(fault, config_.naming());
   trace(std::move(event));
 }
 

@@ -123,6 +123,7 @@ class Simulation final : private Driver::World, private run::FaultRunner::Nodes 
   std::vector<MessageUnderWay> pool_;
   std::vector<std::uint64_t> free_;
   std::size_t bytes_in_flight_ = 0;
+  std::uint64_t timers_set_ = 0;
   Effects effects_;
   // hold_answers: who has applied a write, and up to which version of each key every node has got (or dropped what it had).
   struct Held {

@@ -52,6 +52,16 @@ void NumberedLines::add(std::size_t node, std::string_view line) {
   }
 }
 
+bool NumberedLines::contradict(std::string_view first, std::string_view second) const {
+  NumberedLines pair;
+  pair.add(0, first);
+  pair.add(1, second);
+  return std::ranges::any_of(pair.patterns_, [this](const auto& entry) {
+    const auto whole = patterns_.find(entry.first);
+    return entry.second.differs && whole != patterns_.end() && whole->second.agreements > 0;
+  });
+}
+
 std::vector<std::uint64_t> NumberedLines::marks() const {
   std::vector<std::uint64_t> all;
   for (const auto& [hash, pattern] : patterns_) {

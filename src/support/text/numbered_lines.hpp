@@ -27,6 +27,9 @@ class NumberedLines {
   };
 
   void add(std::size_t node, std::string_view line);
+  /// True if the two lines disagree, and two nodes agree on some item with their pattern. Without any agreement, each node probably counts
+  /// for itself.
+  [[nodiscard]] bool contradict(std::string_view first, std::string_view second) const;
   /// The patterns, keyed by the hash of their words.
   [[nodiscard]] const std::map<std::uint64_t, Pattern>& patterns() const { return patterns_; }
 

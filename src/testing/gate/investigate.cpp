@@ -34,7 +34,6 @@
 #include "src/analysis/judgement/judgement.hpp"
 #include "src/analysis/judgement/violations.hpp"
 #include "src/analysis/judgement/equal_times.hpp"
-#include "src/analysis/report/html/followed_values.hpp"
 #include "src/analysis/report/json.hpp"
 #include "src/testing/search/second_run.hpp"
 #include "src/testing/search/coverage_text.hpp"
@@ -162,7 +161,7 @@ class Investigation {
     if (subject_.traits().repeats && run_.hash != 0 && run_.cut_short.empty()) repeat_and_shrink(of_model);
     failure_.model = about_;
     if (about_ != nullptr) find_core();
-    else if (small_history_) tell_of_messages(nullptr), failure_.timeline = timeline_of(*small_history_, {}, course_, failure_.history);
+    else if (small_history_) tell_of_clues(nullptr), failure_.timeline = timeline_of(*small_history_, {}, course_, failure_.history);
     if (const std::string missing = still_missing_text(run_.coverage); about_ == &kEventual && !missing.empty())
       failure_.remarks.push_back("In the whole run, " + missing + ".");
     if (const std::string other = remark_on_causal_models(run_, about_); !other.empty()) failure_.remarks.insert(failure_.remarks.begin(), other);
@@ -243,7 +242,7 @@ class Investigation {
       return;
     }
     if (!run_.shrunk && (time_left().count() <= 0 || site.stopped())) {
-      failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : run::kShrinkLimitReached;
+      failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : run::kShrinkOutOfTime;
       return;
     }
     const run::Finding wanted = of_model ? violation_to_keep(case_, run_, *about_) : *own;
@@ -286,7 +285,7 @@ class Investigation {
   }
 
   void take_smallest(run::Shrunk shrunk, const run::RunRecord& record) {
-    message_windows_ = message_windows(shrunk, subject_);
+    needed_ = needed_faults(shrunk, subject_);
     if (const std::string rates = shrunk.rates_text(); !rates.empty()) failure_.remarks.push_back(rates);
     failure_.operations_before = shrunk.whole.plan->size(), failure_.operations_after = shrunk.smallest.plan->size();
     failure_.faults_before = shrunk.whole.schedule->size(), failure_.faults_after = shrunk.smallest.schedule->size();
@@ -320,7 +319,7 @@ class Investigation {
 
   /// The report is about this run from now on.
   void take_course(const run::RunRecord& record, const run::Scenario& scenario) {
-    course_ = {record.schedule, record.contacts, scenario.roles, case_.simulated_servers() && scenario.faults.forgets != 0};
+    course_ = {record.schedule, record.contacts, subject_.roles_of(scenario), case_.simulated_servers() && scenario.faults.forgets != 0};
     add_wording(course_, subject_, scenario, record);
     for (const run::HeldThread& held : record.held) {  // a thread is paused only from the moment when it reaches the fault's site
       const auto fault = std::ranges::find(course_.faults, held.fault);
@@ -376,24 +375,23 @@ class Investigation {
     failure_.cause = cause->sentence, failure_.chain = cause->chain, failure_.asynchronous = cause->asynchronous;
   }
 
-  /// Adds the struck messages of the smallest run to its course.
-  void tell_of_messages(const Counterexample* counterexample) {
+  /// Adds the clues in the smallest run's trace to its course.
+  void tell_of_clues(const Counterexample* counterexample) {
     if (!small_history_ || subject_.traits().validates) return;
-    const Result<Trace, InputError> trace = trace_file((kept_.site.folder / subject_.traits().smallest.trace).string(), *small_history_);
+    Result<Trace, InputError> trace = trace_file((kept_.site.folder / subject_.traits().smallest.trace).string(), *small_history_);
     if (!trace) return;
     Time failed_at = trace->findings.empty() ? trace->until : trace->findings.front().at;
-    std::vector<std::size_t> carriers;
     if (counterexample != nullptr) {
       failed_at = trace->from;
       for (const OpId op : counterexample->operations) failed_at = std::max(failed_at, small_history_->status(op) == Status::unknown ? small_history_->call(op) : small_history_->response(op));
-      carriers = likely_carriers(*small_history_, follow_values(*small_history_, *counterexample, *trace), *trace);
     }
-    add_messages(course_, *trace, struck_messages(*trace, failed_at, message_windows_, carriers));
+    if (kept_.usual != nullptr) kept_.usual->mark_others(*trace);
+    add_clues(course_, *trace, clues_of(*small_history_, counterexample, *trace, needed_));
     add_losses(course_, *trace, failed_at);
   }
 
   void tell_of_clients(const Counterexample& counterexample) {
-    tell_of_messages(&counterexample);
+    tell_of_clues(&counterexample);
     // The history of a subject that validates may be that of the whole run, although a smaller one has failed.
     const Course course = smallest_ && !small_history_ ? Course() : course_;
     failure_.timeline = timeline_of(*history_, counterexample.shown.empty() ? counterexample.operations : counterexample.shown, course, failure_.history);
@@ -426,7 +424,7 @@ class Investigation {
       kept_.evidence.write(kept_.folder + "/core.history", header + failure_.core);
     }
     write_script_and_verdicts(kept_, about_);
-    write_page(kept_, &failure_, small_history_.get(), smallest_findings_, quoted_, message_windows_);
+    write_page(kept_, &failure_, small_history_.get(), smallest_findings_, quoted_, needed_);
   }
 
   const KeptRun& kept_;
@@ -439,7 +437,7 @@ class Investigation {
   Failure failure_;
   std::vector<OpId> core_;
   Course course_;
-  std::vector<MessageWindow> message_windows_;
+  ProvenFaults needed_;
   std::vector<run::RoundAccount> rounds_;
   std::optional<run::Scenario> smallest_;
   std::vector<run::Finding> smallest_findings_;
@@ -493,9 +491,9 @@ run::ShrinkOptions shrink_options(const Case& one, const Config& config, const r
 }
 
 std::uint64_t runs_for_shrinking(const KeptRun& kept) {
-  constexpr std::uint64_t kTimesTheFind = 5, kRunsMin = 20;
+  constexpr std::uint64_t kRuns = 200;
   if (!kept.one.limits.shrinks_briefly || kept.one.runs->traits().in_memory) return 0;  // a run in memory takes milliseconds
-  return std::max(kRunsMin, kTimesTheFind * (kept.run.seed - std::min(kept.run.seed, kept.config.seeds.from) + 1));
+  return kRuns;
 }
 
 CheckOptions options_to_explain(const KeptRun& kept) {

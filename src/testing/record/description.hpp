@@ -85,8 +85,7 @@ struct TestLimits {
   std::size_t memory_mib = 2048;              ///< the memory limit for checking one run's models
   std::chrono::milliseconds run{120'000};     ///< the time limit for a run in a separate process
   std::chrono::milliseconds shrink{30'000};   ///< the time limit for shrinking one bug and for all other runs that investigate it
-  /// If true, shrinking may use only a small multiple of the number of runs that it took to find the bug. This extra limit is disabled if
-  /// the user sets the time limit `shrink`.
+  /// If true, shrinking has a budget of simulated work, and `shrink` is only a safeguard. It is false if the user sets `shrink`.
   bool shrinks_briefly = true;
 };
 

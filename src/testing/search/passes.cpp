@@ -220,6 +220,15 @@ bool focus(Shrinker& shrinker) {
   return true;
 }
 
+bool fewer_kinds(Shrinker& shrinker) {
+  if (shrinker.try_change([](Scenario& scenario) { scenario.schedule->clear(); })) return true;
+  std::map<std::string, std::size_t> counts;
+  for (const Fault& fault : *shrinker.best().schedule) ++counts[family_of(fault)];
+  bool changed = false;
+  for (const auto& [kind, count] : counts) changed |= count > 1 && shrinker.try_out(without_faults(shrinker.best(), kind));
+  return changed;
+}
+
 bool fewer_faults(Shrinker& shrinker) {
   return shrinker.try_change([](Scenario& scenario) { scenario.schedule->clear(); }) ||
          leave_out_groups(shrinker, &Scenario::schedule, single_places(shrinker.best().schedule->size()));

@@ -16,6 +16,8 @@ bool pin_and_cut(Shrinker& shrinker);
 bool cut(Shrinker& shrinker);
 /// Tries to keep only the operations of the counterexample, or these and a few related operations.
 bool focus(Shrinker& shrinker);
+/// Removes all scheduled faults, or else all those of one kind at a time.
+bool fewer_kinds(Shrinker& shrinker);
 bool fewer_faults(Shrinker& shrinker);
 /// Removes `threads` faults, each of which pauses a thread. Each pause shifts the timing of everything after it, so this pass first finds
 /// the last pause that the failure needs, and then tries to remove the earlier pauses.

@@ -1,9 +1,9 @@
 // Making a failing run small.
 //
 // A try is a whole run. It costs more the longer it lasts and the more calls it has, and with other people's programs there is time for
-// few. So the passes that may remove most come first: the run is cut after the failure, and the counterexample is tried alone or with a
-// little around it. Delta debugging (leave_out.hpp) then goes over faults and calls. A whole round without a change is the end. The budget
-// only ends the search.
+// few. So the passes that may remove most come first: the run is cut after the failure, the counterexample is tried alone or with a
+// little around it, and whole kinds of fault are left out. Delta debugging (leave_out.hpp) then goes over faults and calls. A whole round
+// without a change is the end. The budget only ends the search.
 //
 // Chance comes from named streams (src/simulator/scenario/random.hpp), so a run with something less differs only by what follows from that.
 // But nodes are chaotic: with one call less they may elect another leader. So a large try is hardly more likely to fail than a small one,
@@ -41,8 +41,8 @@ bool any_changes(Shrinker& shrinker, std::initializer_list<bool (*)(Shrinker&)> 
 
 bool shrink_one_round(Shrinker& shrinker) {
   using namespace passes;
-  return any_changes(shrinker, {without_closing_checks, focus, fewer_held_threads, fewer_faults, calmer, listed_messages, plainer_profile,
-                                focus, without_final_reads, less_idle_time, fewer_other_calls, cut}) ||
+  return any_changes(shrinker, {without_closing_checks, focus, fewer_kinds, fewer_held_threads, fewer_faults, calmer, listed_messages,
+                                plainer_profile, focus, without_final_reads, less_idle_time, fewer_other_calls, cut}) ||
          fewer_calls(shrinker) || any_changes(shrinker, {fewer_steps, fewer_sessions_and_keys, shorter_gaps, fewer_nodes, shorter_faults});
 }
 
@@ -153,6 +153,7 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, S
   while (shrunk.repeats && !keeps_calls && !shrinker.late() && shrink_one_round(shrinker)) {
   }
   const bool late = shrinker.late();
+  const char* const reason = budget.is_time_the_limit() ? kShrinkOutOfTime : kShrinkLimitReached;
   budget.begin_phase(1);
   // Even an unfinished run should end at its failure.
   if (shrunk.repeats && !keeps_calls && !passes::end_at_violation(shrinker) && late && passes::without_final_reads(shrinker))
@@ -169,7 +170,7 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, S
   }
 
   if (keeps_calls) shrunk.unfinished = "the failed check uses statistics over all operations, so shrinking removed only faults";
-  if (late) shrunk.unfinished = kShrinkLimitReached;
+  if (late) shrunk.unfinished = reason;
   if (options.site.stopped()) shrunk.unfinished = kShrinkInterrupted;
   if (!shrunk.repeats) shrunk.unfinished = "the failure did not reproduce";
   shrunk.smallest = shrinker.best();

@@ -1,25 +1,43 @@
-// A budget in runs gives the same result on a busy machine as on an idle one. A try costs the share of the whole run's operations and
-// faults that it has, so a run that shrinks well gets more tries.
+// A budget in simulated work gives the same result on a busy machine as on an idle one. A try costs its share of the whole run, half by
+// its operations and faults and half by its simulated time. So a run that shrinks well gets more tries.
 //
 // Tested by tests/testing/search/shrink_test.cpp.
 #include "src/testing/search/shrink_budget.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace clio::run {
 namespace {
 
-constexpr double kCheapestTry = 0.2;                         // in whole runs: even an empty run has to start and to settle
-constexpr std::size_t kPatienceMin = 12, kPatienceMax = 40;  // tries without progress; a small run has few candidates left
+constexpr double kCheapestTry = 0.1;  // in whole runs: even an empty run has to start and to settle
+constexpr std::size_t kSmallCalls = 10;
+constexpr double kShareWhenSmall = 0.1;                                                // of ShrinkOptions::runs_max
+constexpr std::size_t kPatienceMin = 12, kPatienceWhenSmall = 40, kPatienceMax = 100;  // tries without progress
+
+template <class Number>
+double share_of(Number part, Number whole) {
+  return static_cast<double>(part) / static_cast<double>(whole);
+}
 
 }  // namespace
 
 ShrinkBudget::ShrinkBudget(const ShrinkOptions& options, const RunRecord& whole)
-    : options_(options), whole_size_(size_of(whole).work), counts_runs_(options.runs_max > 0), size_at_progress_(whole_size_) {}
+    : options_(options),
+      whole_(size_of(whole)),
+      counts_runs_(options.runs_max > 0),
+      is_small_(whole_.calls <= kSmallCalls),
+      size_at_progress_(whole_.work) {}
 
 ShrinkBudget::Size ShrinkBudget::size_of(const RunRecord& record) {
-  const std::size_t items = 1 + record.invoked.size() + record.schedule.size();
-  return {items - static_cast<std::size_t>(std::ranges::count_if(record.schedule, &Fault::is_message_fault)), items};
+  Size size{.items = 1 + record.invoked.size() + record.schedule.size(), .length = 1};
+  size.work = size.items - static_cast<std::size_t>(std::ranges::count_if(record.schedule, &Fault::is_message_fault));
+  for (const Invoked& one : record.invoked) {
+    size.calls += one.place ? 1U : 0U;
+    size.length = std::max(size.length, one.began);
+  }
+  for (const Fault& fault : record.schedule) size.length = std::max(size.length, fault.at);
+  return size;
 }
 
 void ShrinkBudget::begin_phase(double share) {
@@ -33,7 +51,8 @@ void ShrinkBudget::announce(std::size_t calls, std::size_t faults) const {
 
 void ShrinkBudget::count(Size size, Trial::Outcome outcome) {
   ++tried_;
-  runs_ += std::max(kCheapestTry, static_cast<double>(size.work) / static_cast<double>(whole_size_));
+  runs_ += std::max(kCheapestTry, (share_of(size.work, whole_.work) + std::min(1.0, share_of(size.length, whole_.length))) / 2);
+  if (outcome == Trial::Outcome::fails && size.calls <= kSmallCalls && !std::exchange(is_small_, true)) runs_ = 0;
   const bool is_smaller_by_a_tenth = 10 * size.items <= 9 * size_at_progress_;
   const bool has_listed_messages = size.items > size_at_progress_ && size.items > size.work;
   if (outcome != Trial::Outcome::fails || !(is_smaller_by_a_tenth || has_listed_messages)) return;
@@ -42,7 +61,8 @@ void ShrinkBudget::count(Size size, Trial::Outcome outcome) {
 }
 
 bool ShrinkBudget::is_used_up() const {
-  const bool is_stuck = tried_ - tried_at_progress_ >= std::clamp(2 * size_at_progress_, kPatienceMin, kPatienceMax);
+  const bool is_stuck =
+      tried_ - tried_at_progress_ >= std::clamp(2 * size_at_progress_, kPatienceMin, is_small_ ? kPatienceWhenSmall : kPatienceMax);
   return options_.site.stopped() || share_used() >= share_ || (counts_runs_ && is_stuck);
 }
 
@@ -52,7 +72,8 @@ double ShrinkBudget::share_of_time() const {
 }
 
 double ShrinkBudget::share_used() const {
-  return std::max(share_of_time(), counts_runs_ ? runs_ / static_cast<double>(options_.runs_max) : 0);
+  const double allowed = static_cast<double>(options_.runs_max) * (is_small_ ? kShareWhenSmall : 1);
+  return std::max(share_of_time(), counts_runs_ ? runs_ / allowed : 0);
 }
 
 }  // namespace clio::run

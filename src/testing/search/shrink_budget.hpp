@@ -14,6 +14,8 @@ class ShrinkBudget {
   struct Size {
     std::size_t work = 0;   ///< operations and faults, without message faults, which cost nothing to run
     std::size_t items = 0;  ///< all that shrinking can remove
+    std::size_t calls = 0;  ///< the planned operations
+    Time length = 0;        ///< in simulated time
   };
 
   ShrinkBudget(const ShrinkOptions& options, const RunRecord& whole);
@@ -31,6 +33,8 @@ class ShrinkBudget {
   [[nodiscard]] bool is_used_up() const;
   /// True if the time limit was reached or a stop was requested, so that an attempt in progress must be aborted too.
   [[nodiscard]] bool is_out_of_time() const { return options_.site.stopped() || share_of_time() >= 1; }
+  /// True if real time has ended this phase.
+  [[nodiscard]] bool is_time_the_limit() const { return share_of_time() >= share_; }
   [[nodiscard]] std::size_t tried() const { return tried_; }
 
  private:
@@ -39,8 +43,8 @@ class ShrinkBudget {
 
   const ShrinkOptions& options_;
   const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
-  const std::size_t whole_size_;
-  bool counts_runs_;
+  const Size whole_;
+  bool counts_runs_, is_small_;
   double share_ = 1, runs_ = 0;
   std::size_t size_at_progress_;  ///< the size of the smallest failing run; updated only when it drops by at least 10 %
   std::size_t tried_ = 0, tried_at_progress_ = 0;

@@ -165,12 +165,14 @@ class Subject {
   // For shrinking and explaining.
   /// Returns the index in `record.invoked` of the request to which an operation of `record.history` belongs.
   [[nodiscard]] virtual std::optional<std::size_t> invocation_of(const RunRecord& record, OpId op) const;
+  /// Returns the roles from which the nodes get their names.
+  [[nodiscard]] virtual Roles roles_of(const Scenario& scenario) const { return scenario.roles; }
   [[nodiscard]] virtual std::string node_name(const Scenario& scenario, std::size_t node) const {
     return run::node_name(node_at(node), scenario.roles);
   }
   [[nodiscard]] virtual std::string fault_text(const Scenario& scenario, const Fault& fault) const {
     const bool loses_power = fault.kind == Fault::Kind::crash && !fault.kill && !traits().in_memory && scenario.faults.forgets != 0;
-    const std::string text = fault_in_words(fault, scenario.roles);
+    const std::string text = fault_in_words(fault, roles_of(scenario));
     return loses_power ? as_power_failure(text) : text;
   }
   /// Returns the run's faults for a timeline. Returns `nullopt` if label_of() describes RunRecord::schedule, and its clock is the

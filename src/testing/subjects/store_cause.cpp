@@ -96,6 +96,14 @@ class CauseSearch {
     if (write.answered != nullptr && reader.answered != nullptr) late_write_ = &write, reader_ = &reader;
   }
 
+  [[nodiscard]] std::string name(Node node) const { return node_name(node, config_.naming()); }
+
+  /// The text of a message begins with its type.
+  [[nodiscard]] std::string message_words(const store::Replay::Link& link) const {
+    const auto sent = std::ranges::find_if(run_.trace, [&](const TraceEvent& event) { return event.what == What::sent && event.node == link.from && event.peer == link.to && event.message == link.number; });
+    return "the " + (sent == run_.trace.end() ? "" : sent->text.substr(0, sent->text.find(' ')) + " ") + "message";
+  }
+
   void chain(Time time, const std::string& text) { events_.emplace(time, text); }
 
   /// The pair, the message between them, and what happened meanwhile.
@@ -105,17 +113,17 @@ class CauseSearch {
     const Node from = acknowledged.node, there = answered.node;
     const TraceEvent* arrived = applied(*late_write_, there);
     chain(late_write_->invoked->at, "session " + std::to_string(store::index(late_write_->token.session)) + " requests: " + late_write_->what + " (op " + std::to_string(late_write_->id) + ")");
-    chain(acknowledged.at, store::node_name(from) + " acknowledges op " + std::to_string(late_write_->id) + " to its client");
+    chain(acknowledged.at, name(from) + " acknowledges op " + std::to_string(late_write_->id) + " to its client");
     chain(reader_->invoked->at, "session " + std::to_string(store::index(reader_->token.session)) + " requests: " + reader_->what + " (op " + std::to_string(reader_->id) + ")");
-    chain(answered.at, store::node_name(there) + " responds to op " + std::to_string(reader_->id) + ": " + answered.text);
+    chain(answered.at, name(there) + " responds to op " + std::to_string(reader_->id) + ": " + answered.text);
     if (from != there) follow_message(from, there, arrived, answered.at);
-    if (arrived != nullptr) chain(arrived->at, store::node_name(there) + " applies op " + std::to_string(late_write_->id));
+    if (arrived != nullptr) chain(arrived->at, name(there) + " applies op " + std::to_string(late_write_->id));
     meanwhile(late_write_->invoked->at, std::max(answered.at, arrived == nullptr ? 0 : arrived->at));
   }
 
   /// The message that brought the write, late; or those that did not arrive.
   void follow_message(Node from, Node there, const TraceEvent* arrived, Time answered) {
-    const std::string link = " from " + store::node_name(from) + " to " + store::node_name(there);
+    const std::string link = " from " + name(from) + " to " + name(there);
     if (arrived != nullptr && arrived->at > answered) {
       const TraceEvent* carrier = nullptr;
       for (const TraceEvent& event : run_.trace) {
@@ -126,7 +134,7 @@ class CauseSearch {
       for (const TraceEvent& event : run_.trace) {
         if (event.what != What::sent || event.node != carrier->peer || event.peer != there || event.message != carrier->message) continue;
         suspects_.push_back({carrier->peer, there, carrier->message});
-        chain(event.at, store::node_name(carrier->peer) + " sends message " + std::to_string(carrier->message) + " to " + store::node_name(there) + ": " + event.text);
+        chain(event.at, name(carrier->peer) + " sends to " + name(there) + ": " + event.text);
         chain(carrier->at, "the message arrives");
         return;
       }
@@ -137,7 +145,7 @@ class CauseSearch {
     for (const TraceEvent& event : run_.trace) {
       if (event.what != What::dropped || event.node != from || event.peer != there || event.at < begin || event.at > answered) continue;
       suspects_.push_back({from, there, event.message});
-      if (++lost <= 3) chain(event.at, "message " + std::to_string(event.message) + link + " does not arrive: " + event.text);
+      if (++lost <= 3) chain(event.at, message_words(suspects_.back()) + link + " does not arrive: " + event.text);
     }
     if (lost > 3) chain(answered, std::to_string(lost - 3) + " more messages" + link + " did not arrive");
   }
@@ -145,14 +153,14 @@ class CauseSearch {
   /// Crashes, cuts, views and leaders between the write and the answer.
   void meanwhile(Time from, Time until) {
     for (const Fault& fault : run_.schedule) {
-      if (fault.at <= until && fault.until > from) chain(fault.at, text_of(fault));
+      if (fault.at <= until && fault.until > from) chain(fault.at, text_of(fault, config_.naming()));
     }
     constexpr std::size_t kToldMax = 8;
     std::size_t told = 0;
     for (const TraceEvent& event : run_.trace) {
       if (event.at < from || event.at > until || event.what != What::noted) continue;
       const bool view = event.note.what == Note::What::leads || event.note.what == Note::What::steps_down || event.note.what == Note::What::view;
-      if (view && ++told <= kToldMax) chain(event.at, store::node_name(event.node) + " " + std::string(name_of(event.note.what)) + " (" + std::to_string(event.note.version) + ")");
+      if (view && ++told <= kToldMax) chain(event.at, name(event.node) + " " + std::string(name_of(event.note.what)) + " (" + std::to_string(event.note.version) + ")");
     }
     if (told > kToldMax) chain(until, std::to_string(told - kToldMax) + " more view and leader changes; see the trace");
   }
@@ -211,8 +219,8 @@ class CauseSearch {
     changed.trace = false;
     if (!suspects_.empty()) {
       changed.replay.prompt = suspects_;
-      const std::string messages = suspects_.size() == 1 ? "message " + std::to_string(suspects_[0].number) : counted(suspects_.size(), "message");
-      (void)confirmed("with " + messages + " from " + store::node_name(suspects_[0].from) + " to " + store::node_name(suspects_[0].to) + " delivered immediately", changed);
+      const std::string messages = suspects_.size() == 1 ? message_words(suspects_[0]) : counted(suspects_.size(), "message");
+      (void)confirmed("with " + messages + " from " + name(suspects_[0].from) + " to " + name(suspects_[0].to) + " delivered immediately", changed);
       changed.replay.prompt.clear();
     }
     const auto& offered = config_.protocol->reads;

@@ -33,22 +33,33 @@ class StoryOfRun : public testing::Test {
     add(ms, {{"event", "sent"}, {"from", from}, {"to", to}, {"number", number}, {"message", "9 bytes: ..."}, {"body", body}});
     add(ms, {{"event", "dropped"}, {"from", from}, {"to", to}, {"number", number}});
   }
-  /// Returns "lost: BODY" or the like for each struck message, with "!" if the run passes without its fault.
+  void answer(int operation, Time called, int node) {
+    const nlohmann::json call{{"operation", operation}, {"session", operation}, {"request", 1}};
+    nlohmann::json invoked = call, completed = call;
+    invoked["event"] = "invoked";
+    add(called, invoked);
+    completed.update({{"event", "completed"}, {"node", node}, {"answered", 1000 * (called + 9)}});
+    add(called + 10, completed);
+  }
+  /// Returns "lost: BODY" or the like for each struck message.
   std::vector<std::string> struck() {
     const nlohmann::json marks = story();
     std::vector<std::string> all;
     for (const nlohmann::json& one : marks["struck"]) {
       const std::string& body = trace_.bodies[trace_.messages.at(one["message"]).body];
-      all.push_back(one["how"].get<std::string>() + ": " + body + (one["needed"] == true ? "!" : ""));
+      all.push_back(one["how"].get<std::string>() + ": " + body);
     }
     return all;
   }
-  nlohmann::json story() {
+  [[nodiscard]] std::string trace_text() const {
     std::string text;
     for (const auto& [ms, event] : events_) text += event.dump() + "\n";
+    return text;
+  }
+  nlohmann::json story() {
     const Judgement judgement = judge("h", load_bytes("h", history_), {.models = {&kLinearizable}});
-    trace_ = read_trace(text, judgement.history()).value();
-    return nlohmann::json::parse(page_document(judgement, {.trace = trace_, .message_faults = windows_})).at("story");
+    trace_ = read_trace(trace_text(), judgement.history()).value();
+    return nlohmann::json::parse(page_document(judgement, {.promise = promise_, .trace = trace_, .needed = needed_})).at("story");
   }
   [[nodiscard]] std::string text_at(std::ptrdiff_t line) const {
     const nlohmann::json& event = std::next(events_.begin(), line - 1)->second;
@@ -67,7 +78,8 @@ class StoryOfRun : public testing::Test {
 {"process":1,"op":"read","key":"k0","value":[34],"call":900000,"return":910000}
 )";
   std::multimap<Time, nlohmann::json> events_;
-  std::vector<MessageWindow> windows_;
+  const Model* promise_ = nullptr;
+  ProvenFaults needed_;
   Trace trace_;
 };
 
@@ -214,47 +226,99 @@ TEST_F(StoryOfRun, FindsNoHeartbeatsWhereClientsSetThePace) {
   EXPECT_EQ(heartbeats(), (std::map<std::string, int>{{"34", 0}, {"GET k0", 0}}));
 }
 
-TEST_F(StoryOfRun, SaysThatARunPassesWithoutALossOnlyIfAReplaySparedJustThatMessage) {
+TEST_F(StoryOfRun, ShowsALossOnlyIfAReplaySparedJustThatMessage) {
   lose(101, 0, 1, "first");
   lose(201, 0, 2, "second");
   lose(202, 0, 2, "third");
-  lose(301, 1, 2, "fourth");
   lose(401, 2, 0, "in no window");
-  windows_ = {{.from = 0, .to = 1, .at = 100'000, .until = 110'000, .is_needed = true},
-              {.from = 0, .to = 2, .at = 200'000, .until = 210'000, .is_needed = true},
-              {.from = 1, .to = 2, .at = 300'000, .until = 310'000}};
-  EXPECT_EQ(struck(), (std::vector<std::string>{"lost: first!", "lost: second", "lost: third", "lost: fourth"}));
-  EXPECT_EQ(story()["struckOthers"], 1);
+  needed_.messages = {{.from = 0, .to = 1, .at = 100'000, .until = 110'000}, {.from = 0, .to = 2, .at = 200'000, .until = 210'000}};
+  EXPECT_EQ(struck(), std::vector<std::string>{"lost: first"});
 }
 
 TEST_F(StoryOfRun, DoesNotBlameADelayForALoss) {
   lose(101, 0, 1, "its sender crashed");
-  windows_ = {{.from = 0, .to = 1, .at = 100'000, .until = 110'000, .how = StruckMessage::How::late, .is_needed = true}};
-  EXPECT_EQ(struck(), std::vector<std::string>{"lost: its sender crashed"});
+  needed_.messages = {{.from = 0, .to = 1, .at = 100'000, .until = 110'000, .how = StruckMessage::How::late}};
+  EXPECT_TRUE(struck().empty());
 }
 
-TEST_F(StoryOfRun, ShowsASlowMessageOnlyIfSomethingOvertookIt) {
+TEST_F(StoryOfRun, ShowsALateMessageOnlyIfTheFailureNeedsIt) {
   for (const char* body : {"a", "b", "c"}) send(150, 2, 0, body);
-  send(200, 0, 1, "merely slow", 100);
   send(400, 0, 1, "overtaken", 100);
   send(410, 0, 1, "newer");
-  send(600, 0, 2, "crosses an election", 100);
-  log(650, 1, "won", true);
-  lose(950, 0, 1, "after the failure");
-  EXPECT_EQ(struck(), (std::vector<std::string>{"late: overtaken", "late: crosses an election"}));
-  EXPECT_EQ(text_at(story()["struck"][0]["nextLog"]), "won");
+  EXPECT_TRUE(struck().empty());
+  needed_.messages = {{.from = 0, .to = 1, .at = 390'000, .until = 420'000, .how = StruckMessage::How::late}};
+  EXPECT_EQ(struck(), std::vector<std::string>{"late: overtaken"});
 }
 
-TEST_F(StoryOfRun, NoticesAnAcknowledgementBeforeAnyResponse) {
-  const nlohmann::json call{{"operation", 1}, {"session", 0}, {"request", 2}};
-  nlohmann::json invoked = call, completed = call;
-  invoked["event"] = "invoked";
-  add(100, invoked);
-  completed.update({{"event", "completed"}, {"node", 0}, {"answered", 109'000}});
-  add(110, completed);
+TEST_F(StoryOfRun, FoldsWhatTheAnsweringNodesReceived) {
+  answer(1, 100, 0);
+  answer(2, 900, 1);
+  send(102, 2, 0, "stored");
+  send(800, 2, 1, "before the request");
+  for (const Time ms : {901, 902, 903}) send(ms, 0, 1, "[34]");
+  send(905, 0, 1, "something else");
+  send(905, 2, 1, "too late", 20);
+  lose(906, 3, 1, "lost");
+  const nlohmann::json received = story()["received"];
+  ASSERT_EQ(received.size(), 2U);
+  EXPECT_EQ(received[0]["silent"], nlohmann::json({1, 3}));
+  EXPECT_EQ(received[1]["silent"], nlohmann::json({2, 3}));
+  ASSERT_EQ(received[1]["senders"].size(), 1U);
+  const nlohmann::json& sender = received[1]["senders"][0];
+  EXPECT_EQ(trace_.bodies[trace_.messages.at(sender["message"]).body], "[34]");
+  EXPECT_EQ(sender["times"], 3);
+  EXPECT_EQ(sender["others"], 1);
+}
+
+TEST_F(StoryOfRun, TakesNoRedirectionForTheResponse) {
+  add(100, {{"event", "invoked"}, {"operation", 1}, {"session", 1}, {"request", 1}});
+  add(101, {{"event", "answered"}, {"node", 1}, {"session", 1}, {"request", 1}, {"answer", "redirected to n0"}});
+  send(103, 1, 0, "stored");
+  add(108, {{"event", "answered"}, {"node", 0}, {"session", 1}, {"request", 1}, {"answer", "ok"}});
+  const Judgement judgement = judge("h", load_bytes("h", history_), {.models = {&kLinearizable}});
+  const History& history = judgement.history();
+  const Trace::Reply reply = reply_to(history, read_trace(trace_text(), history).value(), id_at<OpId>(1)).value_or(Trace::Reply());
+  EXPECT_EQ(reply.node, 0U);
+  EXPECT_EQ(reply.at, 108'000);
+}
+
+TEST_F(StoryOfRun, ShowsLinesThatDisagreeAboutTheMissingValue) {
+  log(105, 0, "request 7: append k0 35");
+  log(106, 1, "request 7: read k0");
+  EXPECT_TRUE(story()["disagreements"].empty()) << "each node counts its own requests";
+  log(107, 0, "applied slot 1: append k0 35");
+  log(108, 2, "applied slot 1: append k0 35");
+  log(109, 3, "applied slot 1: append k0 35, once more");
+  log(800, 1, "applied slot 1: read k0");
+  const nlohmann::json lines = story()["disagreements"].at(0)["lines"];
+  EXPECT_EQ(text_at(lines[0]), "applied slot 1: append k0 35");
+  EXPECT_EQ(text_at(lines[1]), "applied slot 1: read k0");
+}
+
+TEST_F(StoryOfRun, PutsTheLinesBeforeANeededRestartBesideTheFirstAfterIt) {
+  for (const Time ms : {200, 400}) {
+    for (const Time step : {1, 2, 3, 4}) log(ms + step, 1, "promised " + std::to_string(ms + step));
+    add(ms + 10, {{"event", "stopped"}, {"node", 1}});
+    add(ms + 20, {{"event", "started"}, {"node", 1}});
+    log(ms + 21, 1, "started at " + std::to_string(ms + 21));
+  }
+  EXPECT_TRUE(story()["restarts"].empty());
+  needed_.stops = {{1, 410'000}};
+  const nlohmann::json restart = story()["restarts"].at(0);
+  EXPECT_EQ(text_at(restart["before"].front()), "promised 402");
+  EXPECT_EQ(text_at(restart["before"].back()), "promised 404");
+  EXPECT_EQ(text_at(restart["after"]), "started at 421");
+}
+
+TEST_F(StoryOfRun, NoticesAnAcknowledgementBeforeAnyResponseIfTheClaimedModelForbidsIt) {
+  promise_ = &kLinearizable;
+  answer(1, 100, 0);
   send(101, 1, 0, "sent before n1 could know");
   send(102, 0, 1, "replicate");
   EXPECT_EQ(story()["unconfirmed"]["node"], 0);
+  promise_ = &kSequential;
+  EXPECT_FALSE(story().contains("unconfirmed"));
+  promise_ = &kLinearizable;
   send(104, 1, 2, "passed along the chain");
   send(106, 2, 0, "stored");
   EXPECT_FALSE(story().contains("unconfirmed"));

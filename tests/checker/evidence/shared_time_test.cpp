@@ -30,7 +30,8 @@ History with_one_stale_read() {
   for (int i = 0; i < kOperations; ++i) {
     const int key = static_cast<int>(random() % kKeys);
     Register& held = registers[static_cast<std::size_t>(key)];
-    Operation row{.process = builder.process(i % 12), .key = builder.key(key), .value = held.value, .call = 2 * i, .response = 2 * i + 1};
+    Operation row{
+        .process = builder.process(i % 12), .key = builder.key(key), .value = held.value, .call = Time{2} * i, .response = Time{2} * i + 1};
     if (random() % 5 < 2) {
       row.kind = Kind::write;
       row.value = builder.value(static_cast<int>(random() % 5));

@@ -145,8 +145,8 @@ def accepted(link):
     def test_values_inside_a_text_point_to_the_client(self):
         said = self.gate(1, "wrap = lambda value: f'result={value}'")
         self.assertIn("the client must parse the response", said)
-        self.assertNotIn('add to "known"', said)
-        self.assertIn('add to "known"', self.gate(1, "wrap = lambda value: 'other'"))
+        self.assertNotIn("how to suppress", said)
+        self.assertIn("how to suppress", self.gate(1, "wrap = lambda value: 'other'"))
 
 
 class Calibration(GateTest):

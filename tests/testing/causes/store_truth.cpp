@@ -205,7 +205,7 @@ std::string StoreTruth::cause(std::size_t read, std::size_t write, std::span<con
   const auto got = got_.find({served.node, write});
   const bool lags = got != got_.end() && got->second.front() > served.event;
   const std::string in_session = cause_in_session(read, write, related);
-  const std::string cause = !in_session.empty() ? in_session : lags ? "lag" : "other";
+  std::string cause = !in_session.empty() ? in_session : lags ? "lag" : "other";
   if (!is_lost(write, served.event)) return cause;
   // The node may have got the write after the read, and before the failover that lost it.
   const auto loses_it_later = [&](const Moment& takeover) {

@@ -54,12 +54,14 @@ class GateOfServers : public testing::Test {
 
   /// Suppresses the failures of the last gate as a user would: copies the suggested `known` entries into the subject's configuration.
   void paste() {
-    const std::string text = said(), label = "add to \"known\": ";
-    for (std::size_t at = text.find(label); at != std::string::npos; at = text.find(label, at)) {
-      at += label.size();
+    const std::string text = summary(), fence = "```json\n";
+    for (std::size_t at = text.find(fence); at != std::string::npos; at = text.find(fence, at)) {
+      at += fence.size();
       subject()["known"].push_back(nlohmann::json::parse(text.substr(at, text.find('\n', at) - at)));
     }
   }
+  [[nodiscard]] std::string summary() const { return text_of(latest() / "summary.md"); }
+  [[nodiscard]] bool has_advised(const std::string& text) const { return summary().find(text) != std::string::npos; }
   /// True if the last output contains `text`, regardless of line wrapping.
   [[nodiscard]] bool has_said(const std::string& text) const {
     std::istringstream words(said());

@@ -104,7 +104,7 @@ TEST_F(KnownFailures, AnyLineCountsForARunThatDidNotRecover) {
   EXPECT_FALSE(has_said("could not be decided")) << said();
   subject()["known"][0]["as"] = {"exit"};
   EXPECT_EQ(gate(), 1) << said();
-  EXPECT_TRUE(has_said("also matches every other hang")) << said();
+  EXPECT_TRUE(has_advised("also matches every other hang")) << said();
 }
 
 TEST_F(KnownFailures, NeedTheirFaults) {
@@ -112,7 +112,7 @@ TEST_F(KnownFailures, NeedTheirFaults) {
   config_.update({{"faults", {{"f", "crash,disk,kills=0,torn=0,crash_every=1s,crash_for=100ms"}}}, {"limits", {{"shrink", 60}}}});
   subject()["known"] = {{{"name", "other"}, {"by", {"pause"}}}};
   ASSERT_EQ(gate(), 1) << said();
-  EXPECT_TRUE(has_said("the failure needs power failures") && !has_said("also matches other bugs")) << said();
+  EXPECT_TRUE(has_said("the failure needs power failures") && !has_advised("also matches other bugs")) << said();
   EXPECT_EQ(failure().entries.at(0).by, (std::vector<std::string>{"crash", "power failure"}));
   const std::string smallest = shell_quoted((latest() / failure().folder / "smallest.json").string());
   paste();
@@ -176,8 +176,8 @@ TEST_F(KnownFailures, NameALineOnlyIfNothingElseTellsTwoApart) {
   std::vector<std::string> logs;
   for (const Failure kept = failure(); const KnownFailure& entry : kept.entries) logs.push_back(entry.log);
   EXPECT_EQ(logs, (std::vector<std::string>{"/^log.c:10: FATAL$/", "/^log.c:20: FATAL$/", "/^net.c:#: FATAL$/"}));
-  EXPECT_TRUE(has_said("the entry may stop matching if you edit the server's code") &&
-              has_said("from any other line of the same source file"))
+  EXPECT_TRUE(has_advised("the entry may stop matching if you edit the server's code") &&
+              has_advised("from any other line of the same source file"))
       << said();
   EXPECT_EQ(failure().also.size(), 2U);
 }
@@ -219,7 +219,7 @@ TEST_F(KnownFailures, OfAnExitNameAllItsFinalErrors) {
   ASSERT_EQ(gate_with(""), 1) << said();
   paste();
   ASSERT_EQ(gate_with("ERROR gap at 7"), 1) << "the closing line alone is another bug";
-  EXPECT_TRUE(has_said("ERROR gap at 7 ... ERROR Aborting") && has_said("has no stack or source location")) << said();
+  EXPECT_TRUE(has_said("ERROR gap at 7 ... ERROR Aborting") && has_advised("has no stack or source location")) << said();
   paste();
   EXPECT_EQ(gate_with("ERROR gap at 12"), 0) << said();
   EXPECT_EQ(gate_with("ERROR bad checksum"), 1) << said();

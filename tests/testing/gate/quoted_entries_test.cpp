@@ -41,7 +41,7 @@ TEST_F(QuotedEntries, InAnOutdatedWordingLoadAndGetASuggestion) {
   set_flaws("hangs");
   EXPECT_FALSE(matches("(the last one: read k"));
   EXPECT_TRUE(has_said("the known failure \"released\" matched no run")) << said();
-  EXPECT_TRUE(has_said("replace the entry with the one that is suggested")) << said();
+  EXPECT_TRUE(has_said("replace the entry with the one that summary.md suggests")) << said();
   EXPECT_EQ(failure().entries.size(), 1U) << said();
 }
 
@@ -49,7 +49,7 @@ TEST_F(QuotedEntries, MatchAHangForWhichTheGateNowSuggestsItsStep) {
   set_flaws("");
   subject()["server"] = "mkdir {folder}/started || exec sleep 1000; " + subject()["server"].get<std::string>();
   gate();
-  EXPECT_NE(said().find(R"("log": "step: not-listening")"), std::string::npos) << said();
+  EXPECT_TRUE(has_advised(R"("log": "step: not-listening")")) << summary();
   EXPECT_TRUE(matches("step: not-listening")) << said();
   EXPECT_FALSE(matches("step: ready-fails")) << said();
   EXPECT_TRUE(matches("/^the servers are not ready after # ms: # does not listen on its port #$/")) << said();

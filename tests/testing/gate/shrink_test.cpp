@@ -52,7 +52,7 @@ TEST(GateShrinking, LeavesNoOperationAndNoFaultThatCouldBeLeftOut) {
 }
 
 TEST(GateShrinking, SaysSoWhenItsTimeIsOver) {
-  EXPECT_EQ(shrunk_store(failing(), kLinearizable, std::chrono::milliseconds(0)).unfinished, "the limit for shrinking was reached");
+  EXPECT_EQ(shrunk_store(failing(), kLinearizable, std::chrono::milliseconds(0)).unfinished, "shrinking reached its limit in real time");
 }
 
 /// The smallest run travels as a scenario.

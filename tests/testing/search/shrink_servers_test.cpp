@@ -150,7 +150,7 @@ TEST(ShrinkingServers, ClaimsNoFaultThatNoReplayHasLeftOut) {
   while (trial_of_model(config).outcome != Trial::Outcome::fails) config = failing_model(config.seed + 1);
   const Trial original = trial_of_model(config);
   const Shrunk late = shrink(kModel, config, original, {.site = {}, .limit = {}});
-  EXPECT_EQ(late.unfinished, "the limit for shrinking was reached");
+  EXPECT_EQ(late.unfinished, "shrinking reached its limit in real time");
   EXPECT_TRUE(late.needed.empty());
   EXPECT_GT(late.untested.size(), config.schedule.value().size());
 

@@ -123,9 +123,9 @@ TEST_F(ScenarioShrinking, StopsWithoutProgressUnlessOnlyTimeLimitsIt) {
   };
   const Shrunk brief = shrunk(needs_all, {.runs_max = 10'000}), thorough = shrunk(needs_all);
   EXPECT_EQ(brief.unfinished, kShrinkLimitReached);
-  EXPECT_LT(brief.tried, 60U);
+  EXPECT_LE(brief.tried, 110U);
   EXPECT_EQ(thorough.unfinished, "");
-  EXPECT_GT(thorough.tried, 100U);
+  EXPECT_GT(thorough.tried, brief.tried);
 }
 
 TEST_F(ScenarioShrinking, KeepsWhatTheCounterexampleDoesNotName) {
@@ -221,7 +221,7 @@ TEST_F(ScenarioShrinking, SaysIfTheRunDoesNotFailAgain) {
 TEST_F(ScenarioShrinking, EndsAtTheLimit) {
   const Shrunk result = shrunk(loses_a_write, {.site = {}, .limit = {}});
   EXPECT_EQ(result.tried, 0U);
-  EXPECT_EQ(result.unfinished, "the limit for shrinking was reached");
+  EXPECT_EQ(result.unfinished, "shrinking reached its limit in real time");
   EXPECT_TRUE(result.repeats && result.smallest == whole_);
 }
 

@@ -7,7 +7,7 @@
 
 #include "src/analysis/judgement/judgement.hpp"
 #include "src/analysis/report/asynchrony_report.hpp"
-#include "src/analysis/report/html/struck_messages.hpp"
+#include "src/analysis/report/html/clues.hpp"
 
 namespace clio {
 
@@ -54,7 +54,7 @@ struct PageExtras {
   std::optional<TestOutcome> outcome = {};
   std::string needs = {};            ///< the kinds of faults without which the run passes: "pauses and crashes"
   std::string capture = {};          ///< the file in the page's folder that has the run's traffic
-  std::vector<MessageWindow> message_faults = {};
+  ProvenFaults needed = {};
 };
 
 /// The times around which a long trace is kept: when the operations of the violations began and ended, the most telling first.

@@ -8,8 +8,7 @@
 #include <optional>
 #include <set>
 
-#include "checker/history/updates.hpp"
-#include "src/analysis/report/html/followed_values.hpp"
+#include "src/analysis/report/html/clues.hpp"
 #include "src/support/text/masked_line.hpp"
 
 namespace clio {
@@ -25,7 +24,31 @@ struct StoryFailure {
   Time showed_at = kNever;
   const Counterexample* counterexample = nullptr;
   OpId wrong_read = kNoOp;
+  const Model* claimed = nullptr;  ///< the violated model, if the store claims to satisfy it
 };
+
+/// Under any other model, a store may respond first and replicate later.
+bool forbids_early_acknowledgement(const Model* model) {
+  return model != nullptr && model->needs_times && model != &kBoundedStaleness && model != &kEventual;
+}
+
+void add_clues(const Clues& clues, StoryJson& story) {
+  constexpr std::array kWords{"lost", "repeated", "late"};
+  for (const FollowedValues::Carrier& one : clues.followed.carriers)
+    story["carriers"].push_back({{"line", one.line}, {"value", one.value}, {"offset", one.offset}, {"excerpt", one.excerpt}});
+  for (const StruckMessage& one : clues.struck)
+    story["struck"].push_back({{"message", one.message}, {"how", kWords.at(static_cast<std::size_t>(one.how))}});
+  for (const Clues::Receipt& receipt : clues.receipts) {
+    StoryJson senders = StoryJson::array();
+    for (const Clues::Sender& one : receipt.senders)
+      senders.push_back({{"message", one.message}, {"times", one.times}, {"others", one.others}});
+    story["received"].push_back(
+        {{"operation", receipt.operation}, {"node", receipt.node}, {"senders", senders}, {"silent", receipt.silent}});
+  }
+  for (const Trace::Disagreement& pair : clues.disagreements)
+    story["disagreements"].push_back({{"lines", {pair.first_line, pair.second_line}}, {"rule", pair.rule}});
+  for (const Clues::Restart& restart : clues.restarts) story["restarts"].push_back({{"before", restart.before}, {"after", restart.after}});
+}
 
 class StoryTeller {
  public:
@@ -35,7 +58,7 @@ class StoryTeller {
   [[nodiscard]] StoryJson json() const {
     std::vector<StoryFailure> failures = extras_.outcome ? failures_of_test() : failures_of_servers();
     StoryJson story{{"usualDelay", usual_delay(trace_)}};
-    for (const char* list : {"failures", "carriers", "answers", "turns", "before", "disagreements", "struck"})
+    for (const char* list : {"failures", "carriers", "answers", "turns", "before", "disagreements", "struck", "received", "restarts"})
       story[list] = StoryJson::array();
     if (!failures.empty()) lead_to(failures.front(), story);
     for (const StoryFailure& one : failures) {
@@ -43,36 +66,21 @@ class StoryTeller {
           {{"title", one.title}, {"text", one.text}, {"more", one.more}, {"operations", one.operations}, {"lines", one.lines}});
       if (one.row_at) story["failures"].back()["at"] = *one.row_at;
     }
-    for (const Trace::Disagreement& pair : trace_.disagreements)
-      story["disagreements"].push_back({{"lines", {pair.first_line, pair.second_line}}, {"rule", pair.rule}});
     return story;
   }
 
  private:
   [[nodiscard]] bool is(const Trace::Note& note, std::string_view what) const { return trace_.texts[note.what] == what; }
 
-  /// The blamed read, or else the first one that misses the blamed update; kNoOp if there is none.
-  [[nodiscard]] OpId first_wrong_read(const Counterexample& example) const {
-    if (example.blamed == kNoOp || !tries_to_update(history_, example.blamed)) return example.blamed;
-    const Value lost = history_.value_at(history_.value(example.blamed));
-    for (const OpId op : example.shown) {
-      if (history_.kind(op) != Kind::read || history_.key(op) != history_.key(example.blamed)) continue;
-      const Value found = history_.value_at(history_.value(op));
-      const bool has_it =
-          found == lost || (found.as_array() != nullptr && std::count(found.as_array()->begin(), found.as_array()->end(), lost) > 0);
-      if (!has_it && history_.call(op) > history_.response(example.blamed)) return op;
-    }
-    return kNoOp;
-  }
-
-  [[nodiscard]] StoryFailure failure_of(const TellingViolation& violation) const {
+  [[nodiscard]] StoryFailure failure_of(const TellingViolation& violation, const Model* claimed) const {
     const Counterexample& example = *violation.counterexample;
     StoryFailure failure{.title = violation_title(history_, *violation.headline, example),
                          .text = example.explanation,
                          .operations = example.shown.empty() ? example.operations : example.shown,
                          .showed_at = trace_.from,
-                         .counterexample = &example};
-    failure.wrong_read = first_wrong_read(example);
+                         .counterexample = &example,
+                         .claimed = claimed};
+    failure.wrong_read = first_wrong_read(history_, example);
     for (const OpId first : {failure.wrong_read, example.blamed})
       std::stable_partition(failure.operations.begin(), failure.operations.end(), [&](OpId op) { return op == first; });
     for (const OpId op : failure.operations)
@@ -112,7 +120,7 @@ class StoryTeller {
     if (extras_.promise == nullptr && !extras_.failed.empty()) {
       if (!has_named) all.insert(all.begin(), {.title = "The run failed", .text = extras_.failed, .showed_at = trace_.from});
     } else if (!violations_.empty()) {
-      all.insert(extras_.promise != nullptr ? all.begin() : all.end(), failure_of(violations_.front()));
+      all.insert(extras_.promise != nullptr ? all.begin() : all.end(), failure_of(violations_.front(), extras_.promise));
     }
     return all;
   }
@@ -127,7 +135,7 @@ class StoryTeller {
                std::any_of(one.implied.begin(), one.implied.end(), [&](const Model* model) { return model->id == finding.model; });
       });
       const std::size_t end = finding.text.find('\n');
-      all.push_back(told != violations_.end() ? failure_of(*told)
+      all.push_back(told != violations_.end() ? failure_of(*told, model_named(finding.model))
                                               : StoryFailure{.title = extras_.outcome->verdict + ": " + finding.label,
                                                              .text = finding.text.substr(0, end),
                                                              .more = end == std::string::npos ? "" : finding.text.substr(end + 1),
@@ -144,38 +152,26 @@ class StoryTeller {
       const bool is_loss = (is(note, "power-failed") && note.text != 0) || is(note, "damaged");
       if (is_loss && note.at < failure.showed_at) story["before"].push_back(note.line);
     }
-    OpId missed = kNoOp;  // the blamed update, or else the last acknowledged one
-    std::vector<std::size_t> carriers;
-    if (failure.counterexample != nullptr) {
-      const FollowedValues followed = follow_values(history_, *failure.counterexample, trace_);
-      if (!followed.remark.empty()) failure.text += " " + followed.remark;
-      for (const FollowedValues::Carrier& one : followed.carriers)
-        story["carriers"].push_back({{"line", one.line}, {"value", one.value}, {"offset", one.offset}, {"excerpt", one.excerpt}});
-      carriers = likely_carriers(history_, followed, trace_);
-      for (const OpId update : followed.updates) {
-        if (std::count(failure.operations.begin(), failure.operations.end(), update) == 0) failure.operations.push_back(update);
-      }
-      for (const OpId update : followed.updates) {
-        const bool is_later =
-            missed == kNoOp || (missed != failure.counterexample->blamed && history_.call(update) > history_.call(missed));
-        if (history_.status(update) == Status::ok && is_later) missed = update;
-      }
-      story["turns"] = turns_around(missed != kNoOp ? history_.call(missed) : failure.showed_at, failure.showed_at);
-    } else if (failure.row_at) {
-      story["turns"] = turns_around(failure.showed_at, failure.showed_at);
+    const Clues clues = clues_of(history_, failure.counterexample, trace_, extras_.needed);
+    const OpId missed = clues.missed;
+    add_clues(clues, story);
+    if (!clues.followed.remark.empty()) failure.text += " " + clues.followed.remark;
+    for (const OpId update : clues.followed.updates) {
+      if (std::count(failure.operations.begin(), failure.operations.end(), update) == 0) failure.operations.push_back(update);
     }
-    add_struck_messages(failure.showed_at, carriers, story);
-    if (const std::optional<Trace::Reply> reply = missed == kNoOp ? std::nullopt : reply_to(missed);
-        reply && is_unconfirmed(*reply, missed))
-      story["unconfirmed"] = {{"operation", missed}, {"node", reply->node}};
+    if (failure.counterexample != nullptr || failure.row_at)
+      story["turns"] = turns_around(missed != kNoOp ? history_.call(missed) : failure.showed_at, failure.showed_at);
+    const std::optional<Trace::Reply> acknowledged = reply_to(history_, trace_, missed);
+    if (acknowledged && forbids_early_acknowledgement(failure.claimed) && is_unconfirmed(*acknowledged, missed))
+      story["unconfirmed"] = {{"operation", missed}, {"node", acknowledged->node}};
     if (missed != kNoOp && failure.wrong_read != kNoOp) story["missing"] = place_of_missing(missed, failure.wrong_read);
     for (std::size_t i = 0; i < std::min(failure.operations.size(), kAnswersMax); ++i) {
-      const std::optional<Trace::Reply> reply = reply_to(failure.operations[i]);
+      const std::optional<Trace::Reply> reply = reply_to(history_, trace_, failure.operations[i]);
       if (!reply) continue;
       story["answers"].push_back(known_at(*reply, failure.operations[i]));
-      if (missed == kNoOp || failure.operations[i] != failure.wrong_read) continue;
-      if (const std::optional<Trace::Reply> update = reply_to(missed))
-        story["answers"].back()["catchUp"] = {{"operation", missed}, {"node", update->node}, {"lines", catching_up(*update, *reply)}};
+      if (!acknowledged || failure.operations[i] != failure.wrong_read) continue;
+      story["answers"].back()["catchUp"] = {
+          {"operation", missed}, {"node", acknowledged->node}, {"lines", catching_up(*acknowledged, *reply)}};
     }
   }
 
@@ -205,21 +201,6 @@ class StoryTeller {
       if (later == 0 && lines.size() > before) lines.erase(lines.begin());
     }
     return lines;
-  }
-
-  /// Nothing if the trace lacks it, or some messages of its time.
-  [[nodiscard]] std::optional<Trace::Reply> reply_to(OpId op) const {
-    const auto hides = [&](const Trace::Gap& gap) { return gap.part == Trace::Part::events && gap.from <= history_.response(op); };
-    if (history_.status(op) != Status::ok || trace_.messages.empty() || std::any_of(trace_.gaps.begin(), trace_.gaps.end(), hides))
-      return std::nullopt;
-    const auto id = static_cast<std::int64_t>(index(history_.id_in_file(history_.first_of(history_.transaction(op)))));
-    for (const Trace::Reply& reply : trace_.replies) {
-      if (reply.operation == id) return reply;
-    }
-    for (const Trace::Exchange& exchange : trace_.exchanges) {
-      if (exchange.operation == id && exchange.answer) return Trace::Reply{id, exchange.node, exchange.at};
-    }
-    return std::nullopt;
   }
 
   /// What had reached the node between the call and its answer, and what was under way to it or from it, as places in Trace::messages.
@@ -263,18 +244,6 @@ class StoryTeller {
     }
     std::sort(lines.begin(), lines.end());
     return lines;
-  }
-
-  void add_struck_messages(Time failed_at, const std::vector<std::size_t>& carriers, StoryJson& story) const {
-    constexpr std::array kWords{"lost", "repeated", "late"};
-    const StruckMessages struck = struck_messages(trace_, failed_at, extras_.message_faults, carriers);
-    for (const StruckMessage& one : struck.shown) {
-      story["struck"].push_back({{"message", one.message},
-                                 {"how", kWords.at(static_cast<std::size_t>(one.how))},
-                                 {"needed", one.is_needed},
-                                 {"nextLog", one.next_log ? trace_.notes[*one.next_log].line : 0}});
-    }
-    story["struckOthers"] = struck.others;
   }
 
   /// True if no message that reached the node before its reply can be a response to what it sent since the call.

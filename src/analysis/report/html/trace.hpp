@@ -83,10 +83,10 @@ struct Trace {
     std::string reference = {};
     std::vector<Note> quotes = {};  ///< the log lines that it quotes
   };
-  /// Two log lines that differ, although such lines agreed in `compared_with`.
+  /// Two log lines in which nodes say different things about the same item.
   struct Disagreement {
     std::size_t first_line = 0, second_line = 0;
-    std::string rule;  ///< for `agree`
+    std::string rule;  ///< for `agree`; empty unless such lines always agreed in `compared_with`
   };
   /// The runs whose lines count as usual.
   struct Baseline {

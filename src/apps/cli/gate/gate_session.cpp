@@ -23,7 +23,7 @@ void add_shrink_option(CLI::App& command, std::optional<int>& seconds) {
   command
       .add_option("--shrink", seconds,
                   "Spend up to this much real time shrinking each bug. Overrides limits.shrink in the configuration. If neither is set, "
-                  "the limit depends on how many runs it took to find the bug")
+                  "shrinking has a budget of simulated work")
       ->type_name("SECONDS")
       ->check(CLI::Range(1, kDay).description(""));
 }

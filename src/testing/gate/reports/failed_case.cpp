@@ -2,6 +2,7 @@
 #include "src/testing/gate/reports/failed_case.hpp"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <set>
 #include <sstream>
@@ -11,7 +12,6 @@
 #include "src/simulator/scenario/fault_table.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
-#include "src/testing/gate/known/known_entries.hpp"
 #include "src/testing/gate/reports/report_words.hpp"
 #include "src/testing/gate/reports/timeline.hpp"
 #include "src/testing/search/scenario_edits.hpp"
@@ -74,7 +74,9 @@ std::string further_shrinking(const GateResult& result, const CaseResult& one, c
   constexpr std::uint64_t kSecondsMin = 600;
   constexpr std::uint64_t kSmallEnough = 4;  // operations and faults
   if (failure.operations_before > 0 && failure.operations_after + failure.faults_after <= kSmallEnough) return "";
-  if (rerun.command.empty() || (failure.shrinking != run::kShrinkLimitReached && !failure.shrinking.starts_with(run::kShrinkInterrupted)))
+  const auto is_the_reason = [&](const char* reason) { return failure.shrinking.starts_with(reason); };
+  if (rerun.command.empty() ||
+      std::ranges::none_of(std::array{run::kShrinkLimitReached, run::kShrinkOutOfTime, run::kShrinkInterrupted}, is_the_reason))
     return "";
   const bool is_alone = std::ranges::all_of(result.cases, [&](const CaseResult& other) { return other.subject == one.subject; });
   return rerun.command + (is_alone || rerun.has_only ? "" : " --only " + shell_quoted(one.subject)) + " --from " +
@@ -118,40 +120,6 @@ std::string lines_text(const std::vector<std::string>& lines, const std::string&
   return text;
 }
 
-struct EntryAdvice {
-  std::string entry, note;
-};
-
-/// An entry is matched against the whole run, whose failure may need other faults than the smallest run's.
-bool differs_from_smallest(const KnownFailure& entry, const Failure& failure) {
-  const bool is_shrunk = failure.operations_before + failure.faults_before > 0;
-  std::vector<std::string> kinds = failure.needed_kinds;
-  std::erase_if(kinds, [&](const std::string& kind) {  // message faults never count for `by`
-    return (kind == "loss" || kind == "duplication" || kind == "reordering") && std::ranges::count(entry.by, kind) == 0;
-  });
-  return is_shrunk && entry.only && !std::ranges::is_permutation(entry.by, kinds);
-}
-
-std::vector<EntryAdvice> entry_advice(const Failure& failure) {
-  std::vector<EntryAdvice> all;
-  for (std::size_t i = 0; i < failure.entries.size(); ++i) {
-    std::string note = i < failure.entry_notes.size() ? failure.entry_notes[i] : "";
-    if (differs_from_smallest(failure.entries[i], failure))
-      note += std::string(note.empty() ? "" : "; ") + "\"by\" describes the original run, not the smallest";
-    all.push_back({entry_text(failure.entries[i]), note});
-  }
-  return all;
-}
-
-std::string entries_text(const std::vector<EntryAdvice>& entries, std::size_t width, const std::string& indent) {
-  std::string text;
-  for (const auto& [entry, note] : entries) {
-    text += indent + (text.empty() ? "to suppress it," : "and") + " add to \"known\": " + printable(entry) + "\n";
-    if (!note.empty()) text += wrapped(printable(note), width, indent + "  ") + "\n";
-  }
-  return text;
-}
-
 /// What the brief report says about one bug, in its order. An empty part is omitted.
 struct BugReport {
   ExitStatus outcome = ExitStatus::violated;
@@ -164,7 +132,6 @@ struct BugReport {
   std::vector<std::string> notes;
   std::string faults;
   std::vector<std::pair<std::string, std::string>> pointers;  ///< labels with a path or a command
-  std::vector<EntryAdvice> entries;
 };
 
 BugReport report_of(const GateResult& result, const CaseResult& one, const Failure& failure, const Rerun& rerun) {
@@ -196,7 +163,6 @@ BugReport report_of(const GateResult& result, const CaseResult& one, const Failu
   report.pointers = {std::filesystem::exists(page, missing) ? std::pair("report: ", page) : std::pair("directory: ", folder),
                      {"replay: ", failure.command},
                      {"shrink further: ", further_shrinking(result, one, failure, rerun)}};
-  report.entries = entry_advice(failure);
   return report;
 }
 
@@ -214,7 +180,7 @@ std::string bug_text(const BugReport& report, std::size_t width, const Palette& 
   for (const std::string& note : report.notes) text += paragraph(note);
   text += paragraph(report.faults);
   for (const auto& [label, target] : report.pointers) text += target.empty() ? "" : kIndent + label + printable(target) + "\n";
-  return text + entries_text(report.entries, width, kIndent);
+  return text;
 }
 
 /// The first run of each bug, and of each other kind of finding.
@@ -239,10 +205,6 @@ std::string needed_kinds_text(const Failure& failure) {
   if (!failure.needed_holds.empty()) std::erase(untested, name_of(run::Fault::Kind::threads));
   if (needs_power) std::erase(untested, name_of(run::Fault::Kind::crash));
   return listed(kinds) + (kinds.empty() || untested.empty() ? "" : ", and perhaps " + listed(untested, "or", in_plural));
-}
-
-std::string entry_lines(const Failure& failure, std::size_t width, const std::string& indent) {
-  return entries_text(entry_advice(failure), width, indent);
 }
 
 std::string timeline_text(const Failure& failure, const std::string& indent) { return lines_text(failure.timeline, indent); }

@@ -7,9 +7,6 @@
 
 namespace clio::gate {
 
-/// Returns the entries that the user could add to the list of known failures (`known`) to suppress this failure. Each entry is on its own
-/// line, followed by its note if it has one.
-[[nodiscard]] std::string entry_lines(const Failure& failure, std::size_t width, const std::string& indent);
 [[nodiscard]] std::string timeline_text(const Failure& failure, const std::string& indent);
 
 /// Returns the terminal output for the bugs of a case that did not pass. Each bug gets an empty line, a description, and the files to open.

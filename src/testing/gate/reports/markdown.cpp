@@ -13,6 +13,16 @@
 namespace clio::gate {
 namespace {
 
+/// An entry is matched against the whole run, whose failure may need other faults than the smallest run's.
+bool differs_from_smallest(const KnownFailure& entry, const Failure& failure) {
+  const bool is_shrunk = failure.operations_before + failure.faults_before > 0;
+  std::vector<std::string> kinds = failure.needed_kinds;
+  std::erase_if(kinds, [&](const std::string& kind) {  // message faults never count for `by`
+    return (kind == "loss" || kind == "duplication" || kind == "reordering") && std::ranges::count(entry.by, kind) == 0;
+  });
+  return is_shrunk && entry.only && !std::ranges::is_permutation(entry.by, kinds);
+}
+
 /// Text as text, in a paragraph or a cell: one line, nothing of it markup.
 std::string escaped(std::string_view text) {
   std::string result;
@@ -130,6 +140,7 @@ std::string failure_section(const GateResult& result, const CaseResult& one, con
   for (std::size_t i = 0; i < failure.entries.size(); ++i) {
     text += "\n" + fenced(entry_text(failure.entries[i]), "json");
     if (i < failure.entry_notes.size() && !failure.entry_notes[i].empty()) text += paragraph("Note: " + escaped(failure.entry_notes[i]));
+    if (differs_from_smallest(failure.entries[i], failure)) text += paragraph("Note: `by` describes the original run, not the smallest.");
   }
   if (can_be_debugged(one, failure)) text += "\nTo debug the run:\n\n" + fenced(joined(debug_commands(folder_of(result, failure)), "\n"), "sh");
   return text;

@@ -43,7 +43,7 @@ std::vector<std::string> warnings_about_known(const GateResult& result, const Ca
     const auto has_it = [&](const CaseResult& other) { return other.subject == one.subject && std::ranges::count(other.known, name, &KnownRuns::name) > 0; };
     if (std::ranges::any_of(result.cases, has_it)) continue;
     const auto suggests_entry = [&](const CaseResult& other) { return other.subject == one.subject && !other.bugs.empty(); };
-    const std::string advice = std::ranges::any_of(result.cases, suggests_entry) ? ". If a reported bug is the same failure, replace the entry with the one that is suggested for that bug" : "";
+    const std::string advice = std::ranges::any_of(result.cases, suggests_entry) ? ". If a reported bug is the same failure, replace the entry with the one that summary.md suggests for that bug" : "";
     all.push_back(one.subject + ": the known failure \"" + name + "\" matched no run; the bug may be fixed or rare, or its \"known\" entry may be too narrow" + advice);
   }
   return all;

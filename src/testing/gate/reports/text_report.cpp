@@ -122,7 +122,6 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
     if (place < failure.rounds.size()) text += wrapped(printable(failure.rounds[place]), width, indent + "  ").substr(2) + "\n";
   }
   if (!failure.command.empty()) text += indent + "replay: " + printable(failure.command) + "\n";
-  text += entry_lines(failure, width, indent);
   if (!can_be_debugged(one, failure)) return text;
   text += indent + "debug: " + printable(debug_commands(folder_of(result, failure)).front()) + "\n";
   text += indent + "       or use --at violation with --node NODE --run COMMAND, --node NODE --gdb, or --files DIR\n";
@@ -202,6 +201,8 @@ std::string brief_report(const GateResult& result, std::size_t width, const Pale
   if (exit_status_of(result) == ExitStatus::holds) {
     text += "\n" + passed_gate_text(result, rerun, width, palette) + warnings;
   } else {
+    const auto has_entries = [](const CaseResult& one) { return std::ranges::any_of(one.failures, [](const Failure& failure) { return !failure.entries.empty(); }); };
+    if (rerun.has_summary && std::ranges::any_of(result.cases, has_entries)) summaries += "  details, and how to suppress a known bug: " + printable(folder_of(result, {.folder = "summary.md"})) + "\n";
     text += "\n" + warnings + summaries + last_line(result, conclusion(result), width, palette).substr(1);
   }
   return text.substr(1);

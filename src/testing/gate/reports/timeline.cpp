@@ -19,6 +19,7 @@ constexpr std::size_t kOperationsShown = 8, kFaultsShown = 6;
 struct TimelineRow {
   run::Time begin = 0, end = 0;
   std::string who, what = {}, place = {};
+  std::string detail = {};
 };
 
 /// Values with blanks are always in quotes, so this changes only the checker's own words.
@@ -58,7 +59,8 @@ TimelineRow row_of(const History& history, const Words& words, OpId op, const Co
           .what = status == Status::ok     ? words.did(op)
                   : status == Status::fail ? "failed: " + words.did(op)
                                            : "may have" + words.had_done(op).substr(std::string_view("had").size()),
-          .place = history.line(op) == 0 ? "" : file + ":" + std::to_string(history.line(op))};
+          .place = history.line(op) == 0 ? "" : file + ":" + std::to_string(history.line(op)),
+          .detail = course.received.contains(op) ? course.received.at(op) : ""};
 }
 
 std::string fault_text(const run::Fault& fault, const Course& course) {
@@ -109,6 +111,41 @@ std::string gist_of(std::string text) {
   return shortened(text.erase(text.find_last_not_of(' ') + 1), kGistMax);
 }
 
+std::string gist_of(const Trace& trace, const Trace::Message& message) {
+  const std::string& body = trace.bodies[message.body];
+  return gist_of(body.empty() || message.is_binary ? trace.texts[message.text] : body);
+}
+
+run::Time in_run(const Trace& trace, Time at) { return (at - trace.from) / trace.microsecond; }
+
+MessageNote note_on(const Trace& trace, const StruckMessage& struck) {
+  const Trace::Message& message = trace.messages[struck.message];
+  const std::string link = "message from " + trace.nodes[message.from] + " to " + trace.nodes[message.to];
+  const std::string end = " (the run passes without this): " + gist_of(trace, message);
+  if (struck.how == StruckMessage::How::lost) return {in_run(trace, message.sent), link + " is lost" + end};
+  const std::string sent = message.line == message.arrival_line
+                               ? "before the run"
+                               : "at " + decimals(static_cast<double>(in_run(trace, message.sent)) / run::kSecond, 3) + " s";
+  return {in_run(trace, message.arrived),
+          link + ", sent " + sent + (struck.how == StruckMessage::How::late ? ", arrives late" : ", arrives again") + end};
+}
+
+/// Quotes only the message that came most often, so that one line suffices.
+std::string line_on(const Trace& trace, const Clues::Receipt& receipt) {
+  const auto quoted = std::ranges::max_element(receipt.senders, {}, &Clues::Sender::times);
+  std::vector<std::string> parts;
+  for (const Clues::Sender& sender : receipt.senders) {
+    const Trace::Message& message = trace.messages[sender.message];
+    std::string& part = parts.emplace_back("from " + trace.nodes[message.from]);
+    if (sender.times > 1) part += ", " + counted(sender.times, "time");
+    if (sender.others > 0) part += " (and " + counted(sender.others, "other message") + ")";
+    if (&sender == &*quoted) part += ": " + gist_of(trace, message);
+  }
+  const auto name = [&](std::uint32_t node) { return trace.nodes[node]; };
+  if (!receipt.silent.empty()) parts.push_back("nothing from " + joined(receipt.silent, ", ", name));
+  return parts.empty() ? "" : "meanwhile, " + name(receipt.node) + " received " + joined(parts, "; ");
+}
+
 }  // namespace
 
 void add_wording(Course& course, const run::Subject& subject, const run::Scenario& scenario, const run::RunRecord& record) {
@@ -130,42 +167,36 @@ std::vector<OpId> operations_to_show(const run::Finding& finding, const run::Sub
   return operations;
 }
 
-std::vector<MessageWindow> message_windows(const run::Shrunk& shrunk, const run::Subject& subject) {
-  std::vector<MessageWindow> windows;
+ProvenFaults needed_faults(const run::Shrunk& shrunk, const run::Subject& subject) {
+  ProvenFaults needed;
   for (const run::Fault& fault : *shrunk.smallest.schedule) {
-    std::optional<MessageWindow> window = window_of(fault);
-    if (!window) continue;
-    window->is_needed = std::ranges::count(shrunk.needed, subject.fault_text(shrunk.smallest, fault)) > 0;
-    windows.push_back(*window);
+    if (std::ranges::count(shrunk.needed, subject.fault_text(shrunk.smallest, fault)) == 0) continue;
+    if (const std::optional<MessageWindow> window = window_of(fault)) needed.messages.push_back(*window);
+    if (fault.takes_node_down()) needed.stops.push_back({static_cast<std::uint32_t>(index(fault.node())), fault.at});
   }
-  return windows;
+  return needed;
 }
 
-void add_messages(Course& course, const Trace& trace, const StruckMessages& struck) {
-  const auto time = [&](Time at) { return (at - trace.from) / trace.microsecond; };
-  std::set<std::size_t> logged;
-  for (const StruckMessage& one : struck.shown) {
-    const Trace::Message& message = trace.messages[one.message];
-    const bool is_lost = one.how == StruckMessage::How::lost;
-    const std::string sent = message.line == message.arrival_line
-                                 ? "sent before the run"
-                                 : "sent at " + decimals(static_cast<double>(time(message.sent)) / run::kSecond, 3) + " s";
-    const std::string fate = is_lost ? "is lost" : one.how == StruckMessage::How::late ? sent + ", arrives late" : sent + ", arrives again";
-    const std::string& body = trace.bodies[message.body];
-    const std::string content = body.empty() || message.is_binary ? trace.texts[message.text] : body;
-    course.messages.push_back({time(is_lost ? message.sent : message.arrived),
-                               "message from " + trace.nodes[message.from] + " to " + trace.nodes[message.to] + (is_lost ? " " : ", ") +
-                                   fate + (one.is_needed ? " (the run passes without this)" : "") + ": " + gist_of(content)});
-    if (!one.next_log || !logged.insert(*one.next_log).second) continue;
-    const Trace::Note& note = trace.notes[*one.next_log];
-    course.messages.push_back({time(note.at), trace.nodes[note.node] + " logs: " + gist_of(trace.texts[note.text])});
-  }
-  course.other_messages = struck.others;
+void add_clues(Course& course, const Trace& trace, const Clues& clues) {
+  for (const StruckMessage& one : clues.struck) course.messages.push_back(note_on(trace, one));
   for (const run::Fault& fault : course.faults) {
     const std::optional<MessageWindow> window = window_of(fault);
-    if (window && std::ranges::any_of(struck.shown, [&](const StruckMessage& one) { return is_hit_by(*window, trace, one); }))
+    if (window && std::ranges::any_of(clues.struck, [&](const StruckMessage& one) { return is_hit_by(*window, trace, one); }))
       course.shown_by_messages.push_back(fault);
   }
+  std::map<std::size_t, std::string> remarks;  // by line
+  for (const Clues::Restart& restart : clues.restarts) {
+    for (const std::size_t line : restart.before) remarks.emplace(line, " before its restart");
+    remarks[restart.after] = " after its restart";
+  }
+  for (const Trace::Disagreement& pair : clues.disagreements)
+    remarks[pair.first_line] = remarks[pair.second_line] = " (the nodes disagree)";
+  for (const Trace::Note& note : trace.notes) {
+    if (!remarks.contains(note.line)) continue;
+    course.messages.push_back(
+        {in_run(trace, note.at), trace.nodes[note.node] + " logs" + remarks[note.line] + ": " + gist_of(trace.texts[note.text])});
+  }
+  for (const Clues::Receipt& receipt : clues.receipts) course.received[receipt.operation] = line_on(trace, receipt);
 }
 
 void add_losses(Course& course, const Trace& trace, Time until) {
@@ -173,8 +204,7 @@ void add_losses(Course& course, const Trace& trace, Time until) {
   for (const Trace::Note& note : trace.notes) {
     const std::string& lost = trace.texts[note.text];
     if (trace.texts[note.what] != "power-failed" || lost.empty() || note.at > until) continue;
-    course.losses.push_back(
-        {(note.at - trace.from) / trace.microsecond, trace.nodes[note.node] + " loses data that it had not synced: " + gist_of(lost)});
+    course.losses.push_back({in_run(trace, note.at), trace.nodes[note.node] + " loses data that it had not synced: " + gist_of(lost)});
     if (course.losses.size() == kLossesShown) return;
   }
 }
@@ -206,10 +236,8 @@ std::vector<std::string> timeline_of(const History& history, std::span<const OpI
     std::string line = padded(aligned(row.begin) + (row.end == row.begin ? "" : " to " + aligned(row.end)) + " s", 2 * width + 8);
     line += padded(row.who, widths[0] + 2) + padded(row.what, widths[1] + 2) + row.place;
     lines.push_back(line.erase(line.find_last_not_of(' ') + 1));
+    if (!row.detail.empty()) lines.push_back(std::string(2 * width + 10, ' ') + row.detail);
   }
-  if (!course.messages.empty() && course.other_messages > 0)
-    lines.push_back("(the report page has " + std::to_string(course.other_messages) + " more lost, repeated or late message" +
-                    (course.other_messages == 1 ? ")" : "s)"));
   return lines;
 }
 

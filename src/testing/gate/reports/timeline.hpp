@@ -1,17 +1,18 @@
 #pragma once
 
+#include <map>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "src/analysis/report/html/struck_messages.hpp"
+#include "src/analysis/report/html/clues.hpp"
 #include "src/simulator/run/record.hpp"
 #include "src/testing/search/shrink.hpp"
 
 namespace clio::gate {
 
-/// A message that a fault has struck (see StruckMessage), in words.
+/// An event of the trace, in words.
 struct MessageNote {
   run::Time at = 0;
   std::string text;
@@ -25,7 +26,7 @@ struct Course {
   bool has_power_failures = false;  ///< if true, a crash is a power failure, unless Fault::kill marks it as a plain process kill
   std::vector<MessageNote> messages = {};
   std::vector<run::Fault> shown_by_messages = {};    ///< the message faults whose effect is in `messages`
-  std::size_t other_messages = 0;                    ///< the struck messages that `messages` omits
+  std::map<OpId, std::string> received = {};         ///< what the answering node received during an operation
   std::vector<MessageNote> losses = {};              ///< what disks lost in the first few power failures
   std::vector<run::WordedFault> worded_faults = {};  ///< faults that the subject has described itself, in addition to `faults`
   std::vector<std::string> node_names = {};          ///< if empty, the names follow from `roles`
@@ -37,10 +38,9 @@ void add_wording(Course& course, const run::Subject& subject, const run::Scenari
 /// Precondition: the record has a history.
 [[nodiscard]] std::vector<OpId> operations_to_show(const run::Finding& finding, const run::Subject& subject, const run::RunRecord& record);
 
-/// Returns the message faults of the smallest run that hit messages between nodes.
-[[nodiscard]] std::vector<MessageWindow> message_windows(const run::Shrunk& shrunk, const run::Subject& subject);
+[[nodiscard]] ProvenFaults needed_faults(const run::Shrunk& shrunk, const run::Subject& subject);
 /// Fills in Course::messages and the two members after it.
-void add_messages(Course& course, const Trace& trace, const StruckMessages& struck);
+void add_clues(Course& course, const Trace& trace, const Clues& clues);
 /// Fills in Course::losses with the power failures up to the time `until` of the trace.
 void add_losses(Course& course, const Trace& trace, Time until);
 

@@ -14,10 +14,8 @@ function capitalised(text) {
 function markFailures(story) {
   const { history, marks, byLine } = story,
     callOf = (op) => story.calls[history.unit[op]];
-  for (const { message, nextLog } of marks.struck) {
-    story.messages[message].unfolded = true;
-    if (nextLog) byLine.get(nextLog).staysOpen = true;
-  }
+  for (const { message } of marks.struck) story.messages[message].unfolded = true;
+  for (const line of marks.restarts.flatMap(({ before, after }) => [...before, after])) byLine.get(line).staysOpen = true;
   if (marks.missing) callOf(marks.missing.operation).answer.gap = marks.missing.text;
   for (const known of marks.answers) callOf(known.operation).answer.known = known;
   for (const line of marks.disagreements.flatMap(({ lines }) => lines)) Object.assign(byLine.get(line), { marked: true, disagrees: true });
@@ -65,7 +63,7 @@ function disagreeingLines(page) {
       { class: "story-links story-disagreement" },
       h("span", { class: "sub" }, "These lines disagree:"),
       lines.map((line) => eventLink(page, byLine.get(line))),
-      h(
+      rule && h(
         "span",
         { class: "sub" },
         `Log lines with this pattern never disagreed in ${comparedRuns(trace.comparedWith)}. To make a disagreement fail the test, add `,
@@ -82,11 +80,7 @@ function unusualLines(page) {
   if (!comparedWith) return null;
   for (const event of story.events) if (event.unusual) push(patterns, event.unusual, event);
   const others = comparedRuns(comparedWith);
-  if (patterns.size === 0)
-    return (
-      story.marks.disagreements.length === 0 &&
-      h("p", { class: "sub" }, `No log line is unusual: every kind of line also appeared in ${others}.`)
-    );
+  if (patterns.size === 0) return null;
   return h(
     "details",
     { class: "story-unusual", open: patterns.size <= UNUSUAL_OPEN_MAX },
@@ -127,33 +121,44 @@ function causeLinks(page) {
   );
 }
 
-/** The messages that faults have lost, repeated or delivered late, each with the line that its receiver logged next. */
+function clueLine(kind, ...parts) {
+  return h("p", { class: `story-clue story-${kind}` }, parts.map((part) => (typeof part === "string" ? h("span", { class: "sub" }, quoted(part)) : part)));
+}
+
+/** The messages that a fault has lost, repeated or delayed, if a replay without that fault has passed. */
 function struckMessages(page) {
-  const { story } = page,
-    { struck, struckOthers } = story.marks;
-  const item = ({ message: place, how, needed, nextLog }) => {
+  const { story } = page;
+  return story.marks.struck.map(({ message: place, how }) => {
     const message = story.messages[place],
       sent = message.line === message.arrivalLine ? "before the run" : `at ${story.time(message.sent)}`,
       fate = how === "lost" ? "lost" : `${how}, sent ${sent}`,
       words = [story.linkOf(message), `(${[fate, ...story.crossingsOf(message)].join("; ")})`, messageGist(message)];
-    return h(
-      "li",
-      {},
-      eventLink(page, message.event, words.join(" ")),
-      needed && h("b", {}, " The run passes without this fault."),
-      nextLog > 0 && h("div", {}, h("span", { class: "sub" }, "logged next: "), eventLink(page, story.byLine.get(nextLog))),
-    );
+    return clueLine("struck", "The run passes without this fault:", eventLink(page, message.event, words.join(" ")));
+  });
+}
+
+/** What the answering node received during the missed update, and during the wrong read. */
+function receivedMessages(page) {
+  const { marks, messages, columns, history } = page.story;
+  const fromSender = ({ message: place, times, others }) => {
+    const message = messages[place],
+      words = `from ${columns[message.from]}${times > 1 ? `, ${times} times` : ""}${others > 0 ? ` (and ${count(others, "other message")})` : ""}`;
+    return h("button", { type: "button", class: "link", onclick: () => page.lookInto(message.event) }, h("b", {}, quoted(words)), ": ", quoted(messageGist(message)));
   };
-  const others = struckOthers > 0 && ` (and ${grouped(struckOthers)} more)`;
-  return (
-    struck.length > 0 &&
-    h(
-      "div",
-      { class: "story-struck" },
-      h("span", { class: "sub" }, "Lost, repeated or late messages", others, ":"),
-      h("ul", {}, struck.map(item)),
-    )
+  return marks.received.map(({ operation, node, senders, silent }) =>
+    clueLine(
+      "received",
+      `During “${requestWords(history, operation)}”, ${columns[node + 1]} received`,
+      ...senders.map(fromSender),
+      silent.length > 0 && `nothing from ${silent.map((other) => columns[other + 1]).join(", ")}`,
+    ),
   );
+}
+
+function neededRestarts(page) {
+  const { marks, byLine } = page.story,
+    link = (line) => eventLink(page, byLine.get(line));
+  return marks.restarts.map(({ before, after }) => clueLine("restart", "Before a restart that the failure needs:", ...before.map(link), "After it:", link(after)));
 }
 
 function unconfirmedUpdate(page) {
@@ -206,9 +211,11 @@ function storyTop(page) {
       ),
     anomaliesLink(page),
     unconfirmedUpdate(page),
+    disagreeingLines(page),
+    receivedMessages(page),
+    neededRestarts(page),
     struckMessages(page),
     causeLinks(page),
-    disagreeingLines(page),
     first?.more && h("details", {}, h("summary", {}, "More"), h("pre", { class: "body" }, readableText(first.more))),
     others.length > 0 &&
       h(

@@ -1,0 +1,157 @@
+// Tested by tests/analysis/report/story_test.cpp.
+#include "src/analysis/report/html/clues.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+#include <tuple>
+
+#include "checker/history/updates.hpp"
+#include "src/support/text/line_words.hpp"
+#include "src/support/text/numbered_lines.hpp"
+
+namespace clio {
+namespace {
+
+constexpr std::size_t kLinesBeforeRestart = 3, kRestartsMax = 2;
+
+bool is_of_kind(const Trace& trace, const Trace::Note& note, std::string_view what) { return trace.texts[note.what] == what; }
+
+std::size_t occurrences(std::string_view line, std::string_view word) {
+  std::size_t count = 0;
+  for (LineWords words(line); words.next();) count += words.word() == word ? 1U : 0U;
+  return count;
+}
+
+OpId missed_update(const History& history, OpId blamed, const std::vector<OpId>& updates) {
+  OpId missed = kNoOp;
+  for (const OpId update : updates) {
+    const bool is_later = missed == kNoOp || (missed != blamed && history.call(update) > history.call(missed));
+    if (history.status(update) == Status::ok && is_later) missed = update;
+  }
+  return missed;
+}
+
+/// Among equally frequent messages, a heartbeat is the least telling, and the last one the most.
+Clues::Sender folded(const Trace& trace, const std::vector<std::size_t>& messages) {
+  std::map<std::tuple<std::uint32_t, std::string_view, std::size_t>, Clues::Sender> by_content;
+  for (const std::size_t place : messages) {
+    const Trace::Message& message = trace.messages[place];
+    const bool may_lack_body = message.body == 0 && !trace.gaps.empty();
+    Clues::Sender& equal = by_content[{message.text, trace.bodies[message.body], may_lack_body ? message.line : 0}];
+    equal = {place, equal.times + 1, messages.size() - equal.times - 1};
+  }
+  const auto rank = [&](const auto& entry) {
+    const Trace::Message& message = trace.messages[entry.second.message];
+    return std::tuple(!message.is_heartbeat, entry.second.times, message.arrival_line);
+  };
+  return std::ranges::max_element(by_content, {}, rank)->second;
+}
+
+Clues::Receipt receipt_of(const History& history, const Trace& trace, OpId op, const Trace::Reply& reply) {
+  std::vector<std::vector<std::size_t>> by_sender(trace.nodes.size());
+  for (std::size_t i = 0; i < trace.messages.size(); ++i) {
+    const Trace::Message& message = trace.messages[i];
+    const bool is_meanwhile = history.call(op) <= message.arrived && message.arrived <= reply.at;
+    if (message.to == reply.node && is_meanwhile && !message.lost && !message.is_handshake) by_sender[message.from].push_back(i);
+  }
+  Clues::Receipt receipt{op, reply.node};
+  for (std::uint32_t node = 0; node < by_sender.size(); ++node) {
+    if (!by_sender[node].empty()) receipt.senders.push_back(folded(trace, by_sender[node]));
+    if (by_sender[node].empty() && node != reply.node) receipt.silent.push_back(node);
+  }
+  return receipt;
+}
+
+/// Finds a log line with a followed value, and a line without it in which another node says something else about the same numbered item.
+std::optional<Trace::Disagreement> disagreement_on_value(const Trace& trace, const FollowedValues& followed) {
+  constexpr std::size_t kCarriersMax = 8;
+  NumberedLines all;
+  std::vector<const Trace::Note*> logged;
+  for (const Trace::Note& note : trace.notes) {
+    if (is_of_kind(trace, note, "logged")) all.add(note.node, trace.texts[logged.emplace_back(&note)->text]);
+  }
+  std::size_t tried = 0;
+  for (const FollowedValues::Carrier& carrier : followed.carriers) {
+    const auto own = std::ranges::find(logged, carrier.line, &Trace::Note::line);
+    if (own == logged.end() || ++tried > kCarriersMax) continue;
+    const std::string& text = trace.texts[(*own)->text];
+    for (const Trace::Note* other : logged) {
+      const std::string& other_text = trace.texts[other->text];
+      if (other->node != (*own)->node && all.contradict(text, other_text) &&
+          occurrences(other_text, carrier.value) < occurrences(text, carrier.value))
+        return Trace::Disagreement{carrier.line, other->line, ""};
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<Clues::Restart> restart_at(const Trace& trace, const ProvenFaults::Stop& stop) {
+  enum class Life : std::uint8_t { first, down, second } life = Life::first;
+  Clues::Restart restart;
+  for (const Trace::Note& note : trace.notes) {
+    if (note.node != stop.node) continue;
+    if (is_of_kind(trace, note, "stopped") && note.at >= trace.from + stop.at * trace.microsecond) life = Life::down;
+    if (is_of_kind(trace, note, "started") && life == Life::down) life = Life::second;
+    if (!is_of_kind(trace, note, "logged")) continue;
+    if (life == Life::second) return Clues::Restart{restart.before, note.line};
+    if (restart.before.size() == kLinesBeforeRestart) restart.before.erase(restart.before.begin());
+    restart.before.push_back(note.line);
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+Clues clues_of(const History& history, const Counterexample* counterexample, const Trace& trace, const ProvenFaults& needed) {
+  Clues clues{.disagreements = trace.disagreements, .struck = struck_messages(trace, needed.messages)};
+  const bool has_all_logs = std::ranges::count(trace.gaps, Trace::Part::logs, &Trace::Gap::part) == 0;
+  for (const ProvenFaults::Stop& stop : has_all_logs ? needed.stops : std::vector<ProvenFaults::Stop>()) {
+    if (const std::optional<Clues::Restart> restart = restart_at(trace, stop)) clues.restarts.push_back(*restart);
+    if (clues.restarts.size() > kRestartsMax) clues.restarts.erase(clues.restarts.begin());
+  }
+  if (counterexample == nullptr) return clues;
+  clues.followed = follow_values(history, *counterexample, trace);
+  clues.missed = missed_update(history, counterexample->blamed, clues.followed.updates);
+  for (const OpId op : {clues.missed, first_wrong_read(history, *counterexample)}) {
+    if (const std::optional<Trace::Reply> reply = reply_to(history, trace, op))
+      clues.receipts.push_back(receipt_of(history, trace, op, *reply));
+  }
+  const std::optional<Trace::Disagreement> on_value =
+      clues.disagreements.empty() ? disagreement_on_value(trace, clues.followed) : std::nullopt;
+  if (on_value) clues.disagreements.push_back(*on_value);
+  return clues;
+}
+
+OpId first_wrong_read(const History& history, const Counterexample& example) {
+  if (example.blamed == kNoOp || !tries_to_update(history, example.blamed)) return example.blamed;
+  const Value lost = history.value_at(history.value(example.blamed));
+  for (const OpId op : example.shown) {
+    if (history.kind(op) != Kind::read || history.key(op) != history.key(example.blamed)) continue;
+    const Value found = history.value_at(history.value(op));
+    const bool has_it =
+        found == lost || (found.as_array() != nullptr && std::count(found.as_array()->begin(), found.as_array()->end(), lost) > 0);
+    if (!has_it && history.call(op) > history.response(example.blamed)) return op;
+  }
+  return kNoOp;
+}
+
+std::optional<Trace::Reply> reply_to(const History& history, const Trace& trace, OpId op) {
+  const auto hides = [&](const Trace::Gap& gap) { return gap.part == Trace::Part::events && gap.from <= history.response(op); };
+  if (op == kNoOp || history.status(op) != Status::ok || trace.messages.empty() || std::any_of(trace.gaps.begin(), trace.gaps.end(), hides))
+    return std::nullopt;
+  const auto id = static_cast<std::int64_t>(index(history.id_in_file(history.first_of(history.transaction(op)))));
+  for (const Trace::Reply& reply : trace.replies) {
+    if (reply.operation == id) return reply;
+  }
+  std::optional<Trace::Reply> first;  // a client may have asked several nodes
+  for (const Trace::Exchange& exchange : trace.exchanges) {
+    if (exchange.operation != id || !exchange.answer || exchange.at > history.response(op)) continue;
+    if (!trace.named && !trace.texts[exchange.text].starts_with("ok")) continue;
+    if (first && first->node != exchange.node) return std::nullopt;
+    if (!first) first = {id, exchange.node, exchange.at};
+  }
+  return first;
+}
+
+}  // namespace clio
