@@ -63,12 +63,13 @@ function disagreeingLines(page) {
       { class: "story-links story-disagreement" },
       h("span", { class: "sub" }, "These lines disagree:"),
       lines.map((line) => eventLink(page, byLine.get(line))),
-      rule && h(
-        "span",
-        { class: "sub" },
-        `Log lines with this pattern never disagreed in ${comparedRuns(trace.comparedWith)}. To make a disagreement fail the test, add `,
-        h("code", {}, shown(`"agree": [${JSON.stringify(rule)}]`)),
-      ),
+      rule &&
+        h(
+          "span",
+          { class: "sub" },
+          `Log lines with this pattern never disagreed in ${comparedRuns(trace.comparedWith)}. To make a disagreement fail the test, add `,
+          h("code", {}, shown(`"agree": [${JSON.stringify(rule)}]`)),
+        ),
     ),
   );
 }
@@ -122,7 +123,11 @@ function causeLinks(page) {
 }
 
 function clueLine(kind, ...parts) {
-  return h("p", { class: `story-clue story-${kind}` }, parts.map((part) => (typeof part === "string" ? h("span", { class: "sub" }, quoted(part)) : part)));
+  return h(
+    "p",
+    { class: `story-clue story-${kind}` },
+    parts.map((part) => (typeof part === "string" ? h("span", { class: "sub" }, quoted(part)) : part)),
+  );
 }
 
 /** The messages that a fault has lost, repeated or delayed, if a replay without that fault has passed. */
@@ -143,7 +148,13 @@ function receivedMessages(page) {
   const fromSender = ({ message: place, times, others }) => {
     const message = messages[place],
       words = `from ${columns[message.from]}${times > 1 ? `, ${times} times` : ""}${others > 0 ? ` (and ${count(others, "other message")})` : ""}`;
-    return h("button", { type: "button", class: "link", onclick: () => page.lookInto(message.event) }, h("b", {}, quoted(words)), ": ", quoted(messageGist(message)));
+    return h(
+      "button",
+      { type: "button", class: "link", onclick: () => page.lookInto(message.event) },
+      h("b", {}, quoted(words)),
+      ": ",
+      quoted(messageGist(message)),
+    );
   };
   return marks.received.map(({ operation, node, senders, silent }) =>
     clueLine(
@@ -158,7 +169,9 @@ function receivedMessages(page) {
 function neededRestarts(page) {
   const { marks, byLine } = page.story,
     link = (line) => eventLink(page, byLine.get(line));
-  return marks.restarts.map(({ before, after }) => clueLine("restart", "Before a restart that the failure needs:", ...before.map(link), "After it:", link(after)));
+  return marks.restarts.map(({ before, after }) =>
+    clueLine("restart", "Before a restart that the failure needs:", ...before.map(link), "After it:", link(after)),
+  );
 }
 
 function unconfirmedUpdate(page) {
