@@ -56,7 +56,7 @@ bool NumberedLines::contradict(std::string_view first, std::string_view second) 
   NumberedLines pair;
   pair.add(0, first);
   pair.add(1, second);
-  return std::ranges::any_of(pair.patterns_, [this](const auto& entry) {
+  return std::any_of(pair.patterns_.begin(), pair.patterns_.end(), [this](const auto& entry) {
     const auto whole = patterns_.find(entry.first);
     return entry.second.differs && whole != patterns_.end() && whole->second.agreements > 0;
   });

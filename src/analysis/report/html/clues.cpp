@@ -45,7 +45,7 @@ Clues::Sender folded(const Trace& trace, const std::vector<std::size_t>& message
     const Trace::Message& message = trace.messages[entry.second.message];
     return std::tuple(!message.is_heartbeat, entry.second.times, message.arrival_line);
   };
-  return std::ranges::max_element(by_content, {}, rank)->second;
+  return std::max_element(by_content.begin(), by_content.end(), [&](const auto& a, const auto& b) { return rank(a) < rank(b); })->second;
 }
 
 Clues::Receipt receipt_of(const History& history, const Trace& trace, OpId op, const Trace::Reply& reply) {
@@ -73,7 +73,7 @@ std::optional<Trace::Disagreement> disagreement_on_value(const Trace& trace, con
   }
   std::size_t tried = 0;
   for (const FollowedValues::Carrier& carrier : followed.carriers) {
-    const auto own = std::ranges::find(logged, carrier.line, &Trace::Note::line);
+    const auto own = std::find_if(logged.begin(), logged.end(), [&](const Trace::Note* note) { return note->line == carrier.line; });
     if (own == logged.end() || ++tried > kCarriersMax) continue;
     const std::string& text = trace.texts[(*own)->text];
     for (const Trace::Note* other : logged) {
@@ -105,7 +105,8 @@ std::optional<Clues::Restart> restart_at(const Trace& trace, const ProvenFaults:
 
 Clues clues_of(const History& history, const Counterexample* counterexample, const Trace& trace, const ProvenFaults& needed) {
   Clues clues{.disagreements = trace.disagreements, .struck = struck_messages(trace, needed.messages)};
-  const bool has_all_logs = std::ranges::count(trace.gaps, Trace::Part::logs, &Trace::Gap::part) == 0;
+  const bool has_all_logs =
+      std::none_of(trace.gaps.begin(), trace.gaps.end(), [](const Trace::Gap& gap) { return gap.part == Trace::Part::logs; });
   for (const ProvenFaults::Stop& stop : has_all_logs ? needed.stops : std::vector<ProvenFaults::Stop>()) {
     if (const std::optional<Clues::Restart> restart = restart_at(trace, stop)) clues.restarts.push_back(*restart);
     if (clues.restarts.size() > kRestartsMax) clues.restarts.erase(clues.restarts.begin());

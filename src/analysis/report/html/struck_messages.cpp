@@ -52,7 +52,8 @@ std::vector<StruckMessage> struck_messages(const Trace& trace, std::span<const M
     }
     if (lines.size() == 1) found.push_back(first);
   }
-  std::ranges::sort(found, {}, [&](const StruckMessage& one) { return trace.messages[one.message].arrival_line; });
+  const auto arrival = [&](const StruckMessage& one) { return trace.messages[one.message].arrival_line; };
+  std::sort(found.begin(), found.end(), [&](const StruckMessage& a, const StruckMessage& b) { return arrival(a) < arrival(b); });
   return found;
 }
 
