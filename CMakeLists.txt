@@ -1,10 +1,6 @@
-cmake_minimum_required(VERSION 3.25)
-project(clio VERSION 0.8.0 LANGUAGES CXX
+cmake_minimum_required(VERSION 4.4)
+project(clio VERSION 0.9.0 LANGUAGES CXX
         DESCRIPTION "Judges recorded histories of replicated stores")
-
-if(POLICY CMP0167)
-  cmake_policy(SET CMP0167 NEW)  # Boost is found by its own package file
-endif()
 
 include(GNUInstallDirs)
 include(cmake/options.cmake)

@@ -8,7 +8,7 @@
 #   lib/clio/licenses/  the libraries' copyright files, and the list of their source packages
 #
 # It makes no symbolic links, because a wheel cannot hold any.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 if(NOT ROOT OR NOT BUILD)
   message(FATAL_ERROR "usage: cmake -D ROOT=PREFIX -D BUILD=BUILD_FOLDER -P ${CMAKE_CURRENT_LIST_FILE}")

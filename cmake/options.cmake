@@ -33,7 +33,7 @@ function(clio_compile_alone folder)
     clio_compile_alone(${subfolder})
   endforeach()
 endfunction()
-# GCC 12 needs about five parts of time at -O3 or -O2, three at -O1 and two at -Og.
+# GCC needs about five parts of time at -O3 or -O2, three at -O1 and two at -Og.
 # Code then runs a fifth more instructions at -O1, and half more at -Og. So only sources that are hot in a benchmark get -O3.
 set(clio_cold_code $<$<CONFIG:Release>:-O1> $<$<CONFIG:Release>:-fstrict-aliasing>)
 if(EMSCRIPTEN)
@@ -86,12 +86,19 @@ foreach(language C CXX)
 endforeach()
 add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.)
 
-add_library(clio_build_options INTERFACE)
-target_compile_features(clio_build_options INTERFACE cxx_std_20)
-target_compile_options(clio_build_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wno-missing-field-initializers)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-  target_compile_options(clio_build_options INTERFACE -Wno-restrict)  # GCC 12 sees overlaps in string concatenation that are not there
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "Clio needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}")
 endif()
+# Debian's Emscripten has no C++23, so what the playground compiles is C++20. So are the installed headers.
+if(EMSCRIPTEN)
+  set(CMAKE_CXX_STANDARD 20)
+else()
+  set(CMAKE_CXX_STANDARD 23)
+endif()
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # a scanned source is left out of its unity batch
+
+add_library(clio_build_options INTERFACE)
+target_compile_options(clio_build_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wno-missing-field-initializers)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC collects garbage only from twice this many KiB on. That saves up to a tenth of the time of a large unit, and costs about 400 MB.
   target_compile_options(clio_build_options INTERFACE --param=ggc-min-heapsize=500000)

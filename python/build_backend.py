@@ -183,7 +183,7 @@ def _how_to_get_tools() -> str:
     """Returns installation advice. It lists the packages too, because a user who installs from a URL has no checkout."""
     script = "scripts/install-dependencies.sh"
     packages = re.findall(r"^packages=\((.*?)\)", (_SOURCE / script).read_text("utf-8"), re.MULTILINE | re.DOTALL)[0]
-    return (f"Building Clio needs a C++20 compiler, CMake 3.25 and some libraries. Run {script} in a checkout, or on Debian and Ubuntu:\n\n"
+    return (f"Building Clio needs GCC 16, CMake 4.4 and some libraries. For the libraries, run {script} in a checkout, or on Debian and Ubuntu:\n\n"
             f"    sudo apt-get install {' '.join(packages.split())}\n\n"
             "Then run pip again. A wheel that was built elsewhere needs none of this.")
 

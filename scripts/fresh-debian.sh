@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs the README's two commands on HEAD in a fresh Debian, as a user with sudo. A compiler or CMake warning is a failure.
+# Runs the README's two commands on HEAD in a fresh Debian that has only the toolchain, as a user with sudo.
+# It needs micromamba. A compiler or CMake warning is a failure.
 # usage: sudo scripts/fresh-debian.sh SUITE FOLDER
 # A FOLDER from an earlier run is reused, with its packages and its build.
 set -euo pipefail
@@ -15,12 +16,15 @@ if [[ ! -e $tree/etc/sudoers.d/user ]]; then
   chroot "$tree" useradd --create-home --shell /bin/bash user
   echo 'user ALL=(ALL) NOPASSWD: ALL' >"$tree/etc/sudoers.d/user"
 fi
+cp /etc/ssl/certs/ca-certificates.crt "$tree/etc/ssl/certs"  # for the download of the toolchain
+install "$(command -v micromamba)" scripts/install-toolchain.sh "$tree/usr/local/bin"
 git bundle create --quiet "$tree/clio.bundle" HEAD
 
 # The mounts belong to a namespace of their own, so they end with the commands.
 unshare --mount bash -es "$tree" <<'INSIDE' 2>&1 | tee "$tree/log"
 mount --bind "$1" "$1"
 for folder in proc sys dev; do mount --rbind "/$folder" "$1/$folder"; done
+[[ -x $1/usr/local/bin/g++ ]] || chroot "$1" install-toolchain.sh </dev/null
 chroot "$1" su --login user --command '
   git init --quiet clio && cd clio && git fetch --quiet /clio.bundle && git checkout --quiet --force FETCH_HEAD &&
     scripts/demo.sh && scripts/test.sh' </dev/null

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Installs any missing Debian (or Ubuntu) packages that Clio needs. Root or sudo is required only if a package is missing.
+# GCC 16, CMake 4.4 and, for the tests, Node.js 26 must be there already; scripts/install-toolchain.sh installs them.
 # Without apt, it only prints what to install. The main options are:
 #   --only-program  only the packages needed to build the program and run its examples, and none for tests or packaging
 #   --lint, --tidy  the linters
@@ -10,10 +11,10 @@
 #   --recipes       the Debian packages that the recipes need in addition to --systems
 #   --playground    the WebAssembly compiler
 #   --site          the tools that build the manual's site
-#   --npm           npm, which downloads the packages of tests/applications
+#   --node          only checks the version of Node.js
 set -euo pipefail
 
-packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev
+packages=(libc6-dev binutils ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev
   libutfcpp-dev libutf8proc-dev liburiparser-dev libarchive-dev liblzma-dev libbz2-dev python3)
 [[ $* == *--only-program* ]] || packages+=(libgtest-dev libbenchmark-dev python3-venv python3-pip pkgconf strace dpkg-dev file universal-ctags jq)
 clients=(libhiredis-dev libpq-dev libzookeeper-mt-dev libssl-dev)
@@ -26,10 +27,10 @@ for wanted in "$@"; do
     --fuzz) packages+=(clang llvm libclang-rt-dev) ;;
     --valgrind) packages+=(valgrind) ;;
     --clients) packages+=("${clients[@]}") ;;  # the stores' client libraries, without the servers
-    --systems) packages+=("${clients[@]}" redis-server memcached postgresql etcd-server etcd-client zookeeper openssl golang-go nodejs gdb tshark musl-tools busybox gosu tini) ;;
+    --systems) packages+=("${clients[@]}" redis-server memcached postgresql etcd-server etcd-client zookeeper openssl golang-go gdb tshark musl-tools busybox gosu tini) ;;
     --recipes) packages+=(nats-server mariadb-server galera-4 rsync iproute2 procps rabbitmq-server go-dqlite patroni python3-etcd python3-psycopg2 python3-pymysql python3-pika python3-pymongo python3-pysyncobj golang-go golang-github-hashicorp-raft-dev golang-github-hashicorp-raft-boltdb-dev libraft-dev libuv1-dev) ;;
     --templates) packages+=(curl python3-kubernetes python3-yaml shellcheck) ;;  # for the tests of the CI templates
-    --npm) command -v npm >/dev/null || packages+=(npm) ;;
+    --node) ;;
     --disks) packages+=(e2fsprogs xfsprogs mount) ;;  # for the test on images of ext4 and XFS
     --cross) packages+=(g++-aarch64-linux-gnu) ;;  # these two are for tests/arm64
     --emulator) packages+=(qemu-user qemu-system-arm mmdebstrap cpio golang-go) ;;
@@ -37,13 +38,13 @@ for wanted in "$@"; do
     --site) packages+=(mkdocs mkdocs-material) ;;
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
-    *) echo "clio: unknown option $wanted; $0 accepts --only-program, --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --npm, --disks, --cross, --emulator, --debootstrap, --site and --playground" >&2; exit 2 ;;
+    *) echo "clio: unknown option $wanted; $0 accepts --only-program, --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --node, --disks, --cross, --emulator, --debootstrap, --site and --playground" >&2; exit 2 ;;
   esac
 done
 
 if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
   cat >&2 <<END
-clio: this system has no apt, so this script installs nothing. Clio needs a C++20 compiler, CMake, Ninja and some libraries.
+clio: this system has no apt, so this script installs nothing. Clio needs a C++23 compiler, CMake 4.4, Ninja and some libraries.
 With Homebrew (untested):
   brew install cmake ninja boost cadical cli11 nlohmann-json simdjson sqlite zstd xxhash lua@5.4 utf8cpp utf8proc uriparser libarchive xz googletest
 On other systems, install the equivalents of these Debian packages:
@@ -53,24 +54,18 @@ END
   exit 0  # they may be installed already; CMake names what is missing
 fi
 
-# require_version PROGRAM PACKAGE LEAST: exits if the program is older. If it is not installed, the version that apt offers counts.
+# require_version PROGRAM LEAST: exits if the program is missing or older.
 require_version() {
   local found
-  if command -v "$1" >/dev/null; then
-    found=$("$1" --version | sed -nE '1s/.*[ ]([0-9]+[.][0-9]+)[.][0-9]+.*/\1/p')
-  else
-    found=$(LC_ALL=C apt-cache policy "$2" | sed -nE 's/^ *Candidate: ([0-9]+:)?([0-9]+[.][0-9]+).*/\2/p')
-  fi
-  [[ -n $found && $(printf '%s\n' "$found" "$3" | sort -V | head -n 1) != "$3" ]] || return 0
-  echo "clio: this system has $1 $found, and Clio needs $3 or later. Build it on Debian 12, Ubuntu 24.04 or a later release." >&2
-  echo "A wheel or tarball that was built on Debian 12 runs on older systems too (docs/install.md)." >&2
+  found=$("$1" --version 2>/dev/null | sed -nE '1s/(.*[ ]|^v)([0-9]+[.][0-9]+)[.][0-9]+.*/\2/p') || true
+  [[ -z $found || $(printf '%s\n' "$found" "$2" | sort -V | head -n 1) != "$2" ]] || return 0
+  echo "clio: Clio needs $1 $2 or later, but this system has ${found:-none}. scripts/install-toolchain.sh installs it." >&2
+  echo "A wheel or a tarball of Clio needs no compiler (docs/install.md)." >&2
   exit 1
 }
-require_versions() {
-  require_version cmake cmake 3.25
-  [[ -n ${CXX:-} ]] || require_version g++ g++ 12
-}
-require_versions
+require_version cmake 4.4
+[[ -n ${CXX:-} ]] || require_version g++ 16
+[[ " $* " != *" --node "* ]] || require_version node 26
 
 missing=()
 for package in "${packages[@]}" "${browser[@]}"; do
@@ -84,7 +79,6 @@ if [[ $(id -u) -ne 0 ]]; then
   as_root=(sudo)
 fi
 "${as_root[@]}" apt-get update -qq
-require_versions  # apt may have known no package before
 offered=()
 for package in "${missing[@]}"; do
   if [[ " ${browser[*]} " == *" $package "* ]] && [[ -z $(apt-cache madison "$package") ]]; then

@@ -14,7 +14,7 @@ cd "$(dirname "$0")/.."
 install_applications() {
   local folder=build-tools/applications
   if ! cmp -s tests/applications/package-lock.json "$folder/installed"; then
-    scripts/install-dependencies.sh --npm
+    scripts/install-dependencies.sh --node
     mkdir -p "$folder"
     cp tests/applications/package{,-lock}.json "$folder"
     (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund >&2)

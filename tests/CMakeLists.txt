@@ -11,7 +11,7 @@ set_property(SOURCE support/paths.cpp PROPERTY COMPILE_DEFINITIONS
 # Tests are compiled more often than they are run: half of their compile time at -O3 is optimisation that only the reference evaluators and their random histories need.
 set(clio_test_options $<$<CONFIG:Release>:-Og> $<$<CONFIG:Debug>:-O0>)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  list(APPEND clio_test_options -Wno-maybe-uninitialized)  # below -O2 GCC 12 does not see that a variant's value is read only where it is set
+  list(APPEND clio_test_options -Wno-maybe-uninitialized)  # below -O2 GCC does not see that a variant's value is read only where it is set
 endif()
 
 # The reference evaluators and their histories, which several folders use.

@@ -21,7 +21,8 @@ jobs:
           apt-get install -qq --no-install-recommends ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the program names its commit
       - {uses: actions/checkout@v7, with: {persist-credentials: false, fetch-depth: 0}}
-      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}  # for scripts/install-test-tools.sh
+      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}
+      - run: scripts/install-toolchain.sh
       - uses: actions/cache/restore@v6
         id: cache
         with: {path: /cache, key: 'ci-${{ matrix.stages }}-${{ github.sha }}', restore-keys: 'ci-${{ matrix.stages }}-'}

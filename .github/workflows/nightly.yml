@@ -25,6 +25,8 @@ jobs:
     continue-on-error: ${{ matrix.runner == 'ubuntu-24.04-arm' }}  # the port is experimental
     steps:
       - {uses: actions/checkout@v7, with: {persist-credentials: false}}
+      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}
+      - run: sudo env "PATH=$PATH" scripts/install-toolchain.sh
       - run: scripts/demo.sh
       - run: scripts/test.sh
   build:  # fills the compiler's cache, so that the parts only link
@@ -37,6 +39,8 @@ jobs:
           apt-get install -qq --no-install-recommends ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the program names its commit
       - {uses: actions/checkout@v7, with: {persist-credentials: false}}
+      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}
+      - run: scripts/install-toolchain.sh
       - {uses: actions/cache@v6, with: {path: /cache, key: 'nightly-${{ github.sha }}', restore-keys: nightly-}}
       - run: .ci/nightly '^(packages|release build)$'
   run:
@@ -55,6 +59,7 @@ jobs:
           apt-get install -qq --no-install-recommends ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the program names its commit
       - {uses: actions/checkout@v7, with: {persist-credentials: false, fetch-depth: 0}}
-      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}, if: matrix.part == 'recipes' || matrix.part == 'runtimes'}
+      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}
+      - run: scripts/install-toolchain.sh
       - {uses: actions/cache/restore@v6, with: {path: /cache, key: 'nightly-${{ github.sha }}'}}
       - run: .ci/nightly

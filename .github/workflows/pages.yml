@@ -14,6 +14,8 @@ jobs:
           apt-get install -qq --no-install-recommends ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the page names its commit
       - uses: actions/checkout@v7
+      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}
+      - run: scripts/install-toolchain.sh
       - run: scripts/site.sh
       - {uses: actions/upload-pages-artifact@v5, with: {path: build-site}}
   deploy:

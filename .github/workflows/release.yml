@@ -15,6 +15,8 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the program names its commit
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
+      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}
+      - run: scripts/install-toolchain.sh
       - run: scripts/release.sh build-packages "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@v7
         with: {name: 'release-${{ matrix.runner }}', path: build-packages/, if-no-files-found: error, overwrite: true}

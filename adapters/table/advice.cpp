@@ -80,7 +80,8 @@ Reading ignoring(const Columns& columns, const std::vector<std::size_t>& which) 
 
 std::string tried_option(const ReadOptions& options, const Mapping& mapping) {
   const bool is_seen = options.rereading == nullptr || !options.rereading->is_attempting();
-  return is_seen && outcomes_of(options, {{"", mapping}}).front().works ? columns_option(options, mapping) : form_of(options, mapping);
+  if (!is_seen) return form_of(options, mapping);
+  return outcomes_of(options, {{"", mapping}}).front().works ? columns_option(options, mapping) : form_of(options, mapping);
 }
 
 bool is_read_with_object(const ReadOptions& options, const std::string& name) {

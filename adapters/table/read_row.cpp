@@ -138,7 +138,8 @@ std::string TableReader::ask_what_words_mean(Field field) const {
   if (field != Field::op) return say;
   const std::string word(cell(field).text);
   const bool may_be_aside = words.size() < columns_[field].words.size() && word.find(' ') == std::string::npos;
-  const std::string skip = may_be_aside ? offer(options_, {{shown(word) + " does not read or write data", {{"ignore", word}}}}) : "";
+  std::string skip;
+  if (may_be_aside) skip = offer(options_, {{shown(word) + " does not read or write data", {{"ignore", word}}}});
   return (given(Field::key) || given(Field::value) ? say + skip : skip + say) +
          choice("If this is another kind of object, describe it in Lua (docs/objects.md) and " +
                 std::string(options_.is_for_a_gate ? R"(set the subject's "object": "FILE.lua")" : "pass --object FILE.lua"));

@@ -35,10 +35,11 @@ std::string TableReader::read_range(Operation& row) {
     const std::optional<std::string> part = names_.part_of_scan(column);
     if (!part) {
       const std::string rows = given(Field::value) || given(Field::result) ? "" : columns_.hinted(Field::result, {c});
-      return "found " + shown(cells_[c].text) + " for a scan in the column " + shown(column) + ", which Clio does not recognise. " +
-             (rows.empty()
-                  ? "Use --columns to map the column to one of: from, to, prefix, limit, where, descending, result, status, error or ignore"
-                  : offer(options_, {{"it contains the rows that the scan returned", {{"result", rows}}}}));
+      const std::string found =
+          "found " + shown(cells_[c].text) + " for a scan in the column " + shown(column) + ", which Clio does not recognise. ";
+      if (!rows.empty()) return found + offer(options_, {{"it contains the rows that the scan returned", {{"result", rows}}}});
+      return found +
+             "Use --columns to map the column to one of: from, to, prefix, limit, where, descending, result, status, error or ignore";
     }
     columns_.use(c);
     ValueId member = kNull;

@@ -7,7 +7,7 @@
 
 namespace clio {
 
-/// The error half of a Result, spelled like std::unexpected (C++23), which GCC 12 lacks in C++20 mode.
+/// The error half of a Result, spelled like std::unexpected (C++23). This header is installed, so it is C++20.
 template <class E>
 class Unexpected {
  public:

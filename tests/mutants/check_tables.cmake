@@ -1,5 +1,5 @@
 # Run as a script: fails where a mutant's text no longer occurs exactly once in its file. So whoever changes the code hears of it without building mutants.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 include("${CMAKE_CURRENT_LIST_DIR}/patched.cmake")
 get_filename_component(root "${CMAKE_CURRENT_LIST_DIR}/../.." ABSOLUTE)
 

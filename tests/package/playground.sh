@@ -33,7 +33,7 @@ mkdir -p "$3/a project/other/bin"
 cd -P "$3/a project"
 ln "$program" other/bin/clio 2>/dev/null || cp "$program" other/bin/clio
 cat >CMakeLists.txt <<'END'
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(stand_in VERSION 1 LANGUAGES NONE)
 set(CMAKE_INSTALL_BINDIR bin)
 include(${CLIO}/cmake/playground_page.cmake)

@@ -6,7 +6,6 @@ endif()
 # Static, because the simulator traces each start of a node. Without clio_build_options, because a sanitizer has no place in the simulator.
 add_executable(raftkv client.cpp main.cpp node.cpp)
 target_include_directories(raftkv PRIVATE ${PROJECT_SOURCE_DIR})
-target_compile_features(raftkv PRIVATE cxx_std_20)
 target_compile_options(raftkv PRIVATE -O1 -Wall -Wextra -Wno-missing-field-initializers)
 target_link_options(raftkv PRIVATE -static)
 

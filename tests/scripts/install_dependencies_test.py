@@ -6,6 +6,7 @@ import tempfile
 import unittest
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "scripts" / "install-dependencies.sh"
+TOOLCHAIN = {"cmake": "echo cmake version 4.4.0", "g++": "echo 'g++ (GCC) 16.1.0'", "node": "echo v26.0.0"}
 
 
 def run_on(programs, *options):
@@ -13,7 +14,7 @@ def run_on(programs, *options):
     with tempfile.TemporaryDirectory() as folder:
         for name in ("bash", "env", "grep", "head", "sed", "sort"):
             pathlib.Path(folder, name).symlink_to(shutil.which(name))
-        for name, text in {"id": "echo 0", "dpkg-query": "exit 1", "apt-get": 'echo "apt-get $1" >&2', "apt-cache": ":", **programs}.items():
+        for name, text in {"id": "echo 0", "dpkg-query": "exit 1", "apt-get": 'echo "apt-get $1" >&2', "apt-cache": ":", **TOOLCHAIN, **programs}.items():
             pathlib.Path(folder, name).write_text(f"#!/bin/sh\n{text}\n")
             pathlib.Path(folder, name).chmod(0o755)
         return subprocess.run([SCRIPT, *options], env={"PATH": folder}, capture_output=True, text=True)
@@ -21,20 +22,20 @@ def run_on(programs, *options):
 
 class OldSystems(unittest.TestCase):
     def assert_refused(self, programs, words):
-        run = run_on(programs)
+        run = run_on(programs, "--node")
         self.assertEqual(run.returncode, 1)
-        self.assertTrue(run.stderr.startswith(f"clio: this system has {words} or later. Build it on Debian 12, Ubuntu 24.04"), run.stderr)
+        self.assertTrue(run.stderr.startswith(f"clio: Clio needs {words}. scripts/install-toolchain.sh"), run.stderr)
 
     def test_an_old_program_is_named_before_anything_is_installed(self):
-        self.assert_refused({"cmake": "echo cmake version 3.22.1"}, "cmake 3.22, and Clio needs 3.25")
-        self.assert_refused({"cmake": "echo cmake version 4.1.0", "g++": "echo 'g++ (Ubuntu 11.4.0-1ubuntu1~22.04) 11.4.0'"},
-                            "g++ 11.4, and Clio needs 12")
+        self.assert_refused({"cmake": "echo cmake version 3.25.1"}, "cmake 4.4 or later, but this system has 3.25")
+        self.assert_refused({"g++": "echo 'g++ (Debian 12.2.0-14+deb12u1) 12.2.0'"}, "g++ 16 or later, but this system has 12.2")
+        self.assert_refused({"node": "echo v18.19.0"}, "node 26 or later, but this system has 18.19")
 
-    def test_so_is_an_old_package(self):
-        self.assert_refused({"apt-cache": "echo '  Candidate: 3.22.1-1ubuntu1.22.04.2'"}, "cmake 3.22, and Clio needs 3.25")
+    def test_so_is_a_missing_one(self):
+        self.assert_refused({"cmake": "exit 127"}, "cmake 4.4 or later, but this system has none")
 
-    def test_new_enough_ones_are_installed(self):
-        run = run_on({"cmake": "echo cmake version 3.25.1", "apt-cache": "echo '  Candidate: 4:12.2.0-3'"})
+    def test_new_enough_ones_let_the_installation_begin(self):
+        run = run_on({}, "--node")
         self.assertEqual(run.returncode, 0, run.stderr)
         self.assertIn("apt-get install", run.stderr)
 
@@ -42,8 +43,8 @@ class OldSystems(unittest.TestCase):
 class Choices(unittest.TestCase):
     def test_the_program_alone_needs_no_test_tools(self):
         everything, program = (run_on({}, *options).stderr.split() for options in ([], ["--only-program"]))
-        self.assertLessEqual({"g++", "libgtest-dev", "strace"}, set(everything))
-        self.assertEqual({"g++", "libgtest-dev", "strace"} & set(program), {"g++"})
+        self.assertLessEqual({"ninja-build", "libgtest-dev", "strace"}, set(everything))
+        self.assertEqual({"ninja-build", "libgtest-dev", "strace"} & set(program), {"ninja-build"})
 
 
 unittest.main()

@@ -214,13 +214,14 @@ class InstallTest(InFolder):
 @needs_yaml
 class PagesTest(InFolder):
     def test_the_site_is_published(self):
-        """Runs the steps that follow the checkout, with a stand-in for the script that builds the site."""
+        """Runs the steps that follow the checkout, with stand-ins for the scripts."""
+        write_script(self.folder / "scripts/install-toolchain.sh", ":")
         folder = yaml.safe_load((ROOT / "mkdocs.yml").read_text())["site_dir"]
         write_script(self.folder / "scripts/site.sh", f"mkdir {folder}; echo page >{folder}/index.html")
         jobs = yaml.safe_load((ROOT / ".github/workflows/pages.yml").read_text())["jobs"]
         steps, deploy = jobs["build"]["steps"], jobs["deploy"]
         actions = [step.get("uses", "").split("@")[0] for step in steps]
-        for step in steps[actions.index("actions/checkout") + 1:actions.index("actions/upload-pages-artifact")]:
+        for step in steps[actions.index("mamba-org/setup-micromamba") + 1:actions.index("actions/upload-pages-artifact")]:
             run("sh", "-ec", step["run"], cwd=self.folder, check=True)
         self.assertEqual((self.folder / steps[-1]["with"]["path"] / "index.html").read_text(), "page\n")
         self.assertEqual((deploy["needs"], deploy["permissions"]), ("build", {"pages": "write", "id-token": "write"}))

@@ -363,8 +363,8 @@ class JsonSource : public table::Source {
 };
 
 bool is_native_header(std::string_view first_member) {
-  return first_member == "annotation" ||
-         native::is_header({.type = Json::Type::object, .scalar = {}, .items = {}, .members = {{std::string(first_member), {}}}});
+  if (first_member == "annotation") return true;
+  return native::is_header({.type = Json::Type::object, .scalar = {}, .items = {}, .members = {{std::string(first_member), {}}}});
 }
 
 /// Whether an operation in the array at the cursor has a known name other than the native format's. It moves the cursor.

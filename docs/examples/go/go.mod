@@ -2,6 +2,6 @@ module example
 
 go 1.18
 
-require clio v0.8.0
+require clio v0.9.0
 
 replace clio => ../../../go

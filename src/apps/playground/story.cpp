@@ -205,7 +205,7 @@ void StoreStory::replay(std::size_t number, Scene& scene) const {
   if (what == EventKind::completed) scene.clients[store::index(event->token.session)] = {};
   if (what == EventKind::asked) scene.clients[store::index(event->token.session)].at = event->node;
   if ((what != EventKind::fault && what != EventKind::healed) || !config_.protocol->managed) return;
-  const run::Fault& fault = fault_of(*event, timeline_.run, config_.naming());
+  const run::Fault fault = fault_of(*event, timeline_.run, config_.naming());
   if (fault.kind != FaultKind::partition || fault.cut != run::Cut::symmetric) return;
   const bool manager_side = fault.side.contains(store::node_at(config_.nodes));
   for (const store::Node node : store::NodeSet::first(config_.nodes)) {

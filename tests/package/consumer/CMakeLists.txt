@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(consumer LANGUAGES C CXX)
 
 find_package(clio 0.1 REQUIRED)  # as projects that were written for 0.1 ask; the examples ask for 0.2

@@ -1,5 +1,5 @@
 # Records with clio::recorder, and may check with clio::checker. Clio is the source tree FETCH, or the installed package.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(parts LANGUAGES CXX)
 
 if(FETCH)

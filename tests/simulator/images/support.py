@@ -68,7 +68,9 @@ def programs(*names):
             if path is None:
                 raise unittest.SkipTest(f"{name} is missing; run scripts/install-dependencies.sh --systems")
             paths += [path, *re.findall(r"(/\S+) \(0x", subprocess.run(["ldd", path], capture_output=True, text=True).stdout)]
-    return [file(path[1:], pathlib.Path(path).read_bytes(), 0o755) for path in dict.fromkeys(paths)]
+    # An image has no ld.so.conf, so a library of the toolchain must move to where the loader looks by default.
+    inside = {path: path if path.startswith(("/lib", "/usr/")) else "/usr/lib/" + os.path.basename(path) for path in paths}
+    return [file(name[1:], pathlib.Path(path).read_bytes(), 0o755) for path, name in inside.items()]
 
 
 def skeleton():

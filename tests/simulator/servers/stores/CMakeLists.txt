@@ -1,7 +1,6 @@
 # The small stores that need a compiler. Tests skip the one in Go where there is no Go.
 add_executable(clio-small-store-cpp store.cpp)
 target_link_libraries(clio-small-store-cpp PRIVATE Threads::Threads)
-target_compile_features(clio-small-store-cpp PRIVATE cxx_std_20)  # not clio_build_options: a sanitizer has no place in the simulator
 add_dependencies(clio_servers_tests clio-small-store-cpp)
 
 find_program(CLIO_GO go)
