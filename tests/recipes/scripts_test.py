@@ -1,8 +1,10 @@
 """Protocols in Lua, as users run them. $CLIO is the program."""
 import json
+import os
 import pathlib
 import re
 import shutil
+import subprocess
 import unittest
 
 from command_test import RecipeTest
@@ -54,6 +56,28 @@ class Scripts(RecipeTest):
         self.assertIn("Asynchronous replication", self.clio(1, "gate", "asked.json", "--seeds", "1"))
         script.write_text(script.read_text().replace("applied(write, position)", ""))
         self.assertNotIn("synchronous", self.clio(1, "gate", "asked.json", "--seeds", "1"))
+
+    def test_an_invariant_is_never_dropped_silently(self):
+        self.break_chain()
+        script = self.folder / "correct.lua"
+        self.gate(0, "correct.lua", "--out", "before")
+        self.assertIn("only the simulator calls", self.clio(0, "record", "--protocol", "correct.lua", "--runtime", "tcp", "--ops", "9", "-o", "run.jsonl"))
+        script.write_text(script.read_text().replace("function invariant", "local function invariant"))
+        self.assertIn("no longer checks the invariant", self.gate(1, "correct.lua", "--base", "before/latest/result.json"))
+
+    def test_a_canary_with_a_lua_error_fails_even_if_it_is_caught(self):
+        (self.folder / "p.lua").write_text("""protocol = { guarantees = { "linearizable" } }
+            function on_request(node, request) assert(request.id > 1 or request.client > 0 or request.op == "read", "boom") reply(request) end""")
+        subject = {"name": "s", "protocol": "p.lua", "keeps": [], "canary": True, "caught": ["linearizable"]}
+        (self.folder / "gate.json").write_text(json.dumps({"clio_gate": 1, "subjects": [subject]}))
+        passing = [seed for seed in range(1, 20) if self.runs_without_error(seed)]
+        failing = next(seed - 1 for seed in passing if seed > 1 and seed - 1 not in passing)
+        self.clio(0, "gate", "gate.json", "--from", str(failing + 1), "--seeds", "1")
+        self.assertIn("boom", self.clio(2, "gate", "gate.json", "--from", str(failing), "--seeds", "2"))
+
+    def runs_without_error(self, seed):
+        command = [os.environ["CLIO"], "record", "--protocol", "p.lua", "--seed", str(seed), "-o", "-"]
+        return subprocess.run(command, cwd=self.folder, capture_output=True).returncode == 0
 
     def test_a_search_in_which_nothing_succeeds_is_no_pass(self):
         (self.folder / "silent.lua").write_text("protocol = { guarantees = { 'causal' } }\nfunction on_request() end")

@@ -43,7 +43,7 @@ const std::vector<std::pair<std::string, std::string>> kTable{
     {"faults", "scenario"},
     {"swarm", "checker scenario faults"},
     {"run", "checker base adapters text scenario faults swarm"},
-    {"store", "checker adapters scenario faults swarm run"},
+    {"store", "checker base adapters text scenario faults swarm run"},
     {"runtime", "checker base text scenario faults swarm run tracer"},
     {"api", "checker base text json run runtime"},
     {"clients", "checker base adapters text scenario swarm run runtime"},

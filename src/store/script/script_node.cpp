@@ -7,10 +7,12 @@
 #include <cctype>
 #include <utility>
 
+#include "base/text/utf8.hpp"
 #include "checker/history/user_object.hpp"
 #include "src/store/client/driver.hpp"
 #include "src/store/manager/managed.hpp"
 #include "src/store/protocols/fingerprint.hpp"
+#include "src/support/text/joined.hpp"
 
 namespace clio::store {
 namespace {
@@ -51,22 +53,13 @@ std::string all_plain_words(const Shown& value) {
   const std::string* const text = value.as_string();
   const bool begins_with_letter = text != nullptr && std::isalpha(static_cast<unsigned char>((*text)[0])) != 0;
   if (begins_with_letter && text->find_first_of(",:{}[]\"\n") == std::string::npos) return *text;
-  std::string parts;
-  const auto add = [&](const std::string& part) { parts += (parts.empty() ? "" : ", ") + part; };
-  if (value.as_array() != nullptr) {
-    for (const Shown& element : *value.as_array()) add(all_plain_words(element));
-    return '[' + parts + ']';
-  }
-  value.each_member([&](const std::string& name, const Shown& member) { add(name + ": " + all_plain_words(member)); });
-  return parts.empty() ? value.to_json() : '{' + parts + '}';
+  if (value.as_array() != nullptr) return '[' + joined(*value.as_array(), ", ", all_plain_words) + ']';
+  std::vector<std::string> members;
+  value.each_member([&](const std::string& name, const Shown& member) { members.push_back(name + ": " + all_plain_words(member)); });
+  return members.empty() ? value.to_json() : '{' + joined(members, ", ") + '}';
 }
 
-std::string plain_words(const Shown& value) {
-  const std::string words = all_plain_words(value);
-  std::size_t end = 300;
-  while (end < words.size() && (words[end] & 0xC0) == 0x80) ++end;
-  return words.substr(0, end) + (end < words.size() ? " ..." : "");
-}
+std::string plain_words(const Shown& value) { return shortened(all_plain_words(value), 300); }
 
 class ScriptNode final : public ManagedProtocol {
  public:

@@ -114,6 +114,10 @@ struct TestDescription {
   }
   /// Returns the script of the protocol that is tested, or null.
   [[nodiscard]] const store::Script* script() const { return is(kProtocol) ? std::get<store::Setup>(what).protocol->script : nullptr; }
+  /// True if the protocol is a script that defines invariant(). Only the simulator calls that function.
+  [[nodiscard]] bool has_script_invariant() const {
+    return script() != nullptr && of_store().protocol->invariants(of_store().protocol_options());
+  }
   /// servers() requires that `what` contains a ServersToRun. of_store() requires that it contains a store::Setup.
   [[nodiscard]] const ServersToRun& servers() const { return std::get<ServersToRun>(what); }
   [[nodiscard]] store::RunConfig of_store() const { return {scenario, std::get<store::Setup>(what)}; }

@@ -130,6 +130,7 @@ class RecordCommand final : public Command {
 
     Header header = header_of(config);
     if (real) header.about += " --runtime tcp";
+    if (real && asked.test.has_script_invariant()) console.err << "clio: warning: only the simulator calls the script's invariant()\n";
     const std::unique_ptr<Journal> recorded = real ? journal_for(files.history, header.name, header.about) : nullptr;
     const store::RunResult run = recorded ? over_tcp(config, files, *recorded) : store::simulate(config);
     if (!scenario.about.empty()) header.about = scenario.about;

@@ -181,6 +181,7 @@ class Comparison {
     const auto quoted = [](const std::string& value) { return value.empty() ? "not set" : "\"" + value + "\""; };
     const std::vector<Difference> all = differences(before.description, now.description);
     for (const Difference& one : all) changed(now.name + ": " + one.name + " was " + quoted(one.before) + " before, is " + quoted(one.now) + " now");
+    if (before.description.contains("invariant") && !now.description.contains("invariant")) weakened(now.name + ": no longer checks the invariant of its script");
     for (const char* member : {"fail_on", "agree", "never_falls"}) {
       const std::vector<std::string> are = values_below(now.description, member);
       for (const std::string& was : values_below(before.description, member)) {

@@ -65,8 +65,7 @@ void describe_settings(const TestDescription& test, Described& parts) {
     parts[std::string(setting.name)] = is_open ? kLeftToClio : value_of(test, setting);
   }
   if (test.is(kProtocol)) parts["protocol"] = test.of_store().protocol->id;  // a base may have its script in another directory
-  if (test.script() != nullptr && test.of_store().protocol->invariants(test.of_store().protocol_options()))
-    parts["the script's invariant"] = "defined";
+  if (test.simulated() && test.has_script_invariant()) parts["invariant"] = "checked";
   for (const auto& [name, values] : lists) parts[name] = joined(values, ", ");
   if (test.is(kStartedServers)) parts["seeds_per_start"] = std::to_string(seeds_per_start);
   parts["calibration"] = calibration_text(calibration);

@@ -67,6 +67,11 @@ std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& conf
     }
   }
 
+  for (const auto& subject : own) {
+    const auto skips_it = [&](const Case& one) { return one.subject == subject.first && !one.simulated() && one.has_script_invariant(); };
+    if (!no_case(skips_it)) report("invariant() of \"" + subject.first + "\"", "only the simulator calls it");
+  }
+
   const auto simulated = [](const Case& one) { return one.runs->traits().in_memory; };
   const auto& limits = object_in(configuration, "limits");
   const bool none_repeats = no_case([](const Case& one) { return one.runs->traits().repeats; });

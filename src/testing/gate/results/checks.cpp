@@ -36,7 +36,7 @@ class Checks {
       of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed produced a different run");
       complete();
       if (validates) servers_run();
-      if (one_.simulated_servers || validates) can_be_run();
+      if (one_.simulated_servers || validates || simulated || one_.source == Source::processes) can_be_run();
       complaints();
       return std::move(checks_);
     }

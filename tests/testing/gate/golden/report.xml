@@ -56,22 +56,24 @@ available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages per operation
 least staleness bound: 12.5ms (seed 40, process 2 R(k0)-, op 5)
 </system-out>
   </testsuite>
-  <testsuite name="quorum-one / mixed / all" tests="3" failures="0" errors="0" skipped="0" time="0.000000">
+  <testsuite name="quorum-one / mixed / all" tests="4" failures="0" errors="0" skipped="0" time="0.000000">
     <testcase classname="quorum-one / mixed / all" name="is caught at linearizable" time="0.000000"/>
     <testcase classname="quorum-one / mixed / all" name="runs the same under the same seed" time="0.000000"/>
     <testcase classname="quorum-one / mixed / all" name="runs every seed" time="0.000000"/>
+    <testcase classname="quorum-one / mixed / all" name="can be run" time="0.000000"/>
     <system-out>4 runs: 4 passed
 expected violation of linearizable (seed 4)
 available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages per operation
 least staleness bound: 0
 </system-out>
   </testsuite>
-  <testsuite name="quorum-late / mixed / all" tests="3" failures="1" errors="0" skipped="0" time="0.000000">
+  <testsuite name="quorum-late / mixed / all" tests="4" failures="1" errors="0" skipped="0" time="0.000000">
     <testcase classname="quorum-late / mixed / all" name="is caught at linearizable" time="0.000000">
       <failure type="not-caught" message="the canary survives: linearizable was never violated in 100 runs"/>
     </testcase>
     <testcase classname="quorum-late / mixed / all" name="runs the same under the same seed" time="0.000000"/>
     <testcase classname="quorum-late / mixed / all" name="runs every seed" time="0.000000"/>
+    <testcase classname="quorum-late / mixed / all" name="can be run" time="0.000000"/>
     <system-out>100 runs: 100 passed
 expected violation of linearizable (never)
 available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages per operation
