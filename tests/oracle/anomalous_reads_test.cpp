@@ -182,7 +182,7 @@ History lagging_reads_and_writes(const test::LaggingStore& store) {
 
 TEST(AnomalousReads, DoNotDependOnTheWindows) {
   std::size_t listed = 0;
-  for (std::uint64_t seed = 1; seed <= random_count(3, 30); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 1 + random_count(400, 6'000) / 200; ++seed) {
     const History history = lagging_reads_and_writes({.replication = test::LaggingStore::Replication::lww,
                                                       .operations = 500,
                                                       .clients = 4,
