@@ -491,7 +491,7 @@ run::ShrinkOptions shrink_options(const Case& one, const Config& config, const r
 }
 
 std::uint64_t runs_for_shrinking(const KeptRun& kept) {
-  constexpr std::uint64_t kRuns = 200;
+  constexpr std::uint64_t kRuns = 300;
   if (!kept.one.limits.shrinks_briefly || kept.one.runs->traits().in_memory) return 0;  // a run in memory takes milliseconds
   return kRuns;
 }

@@ -48,7 +48,7 @@ struct ShrinkOptions {
   Site site;  ///< where the attempts run, each in its own directory; shrinking ends as soon as site.stopped() is true
   std::chrono::milliseconds limit = std::chrono::hours(1);  ///< the time limit for all attempts together; it also stops a running attempt
   /// Limits the total work of all attempts, measured in runs of the original size; a shorter run counts as a fraction. Once at most ten
-  /// operations remain, a tenth of the limit is left. 0 means no limit. With a limit, shrinking also ends when it stops making progress.
+  /// operations remain, 7 % of the limit is left. 0 means no limit. With a limit, shrinking also ends when it stops making progress.
   std::uint64_t runs_max = 0;
   CheckOptions check = {};
   std::function<void(const ShrinkStanding&)> watch = {};  ///< called before each attempt

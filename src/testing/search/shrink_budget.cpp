@@ -5,14 +5,13 @@
 #include "src/testing/search/shrink_budget.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace clio::run {
 namespace {
 
 constexpr double kCheapestTry = 0.1;  // in whole runs: even an empty run has to start and to settle
 constexpr std::size_t kSmallCalls = 10;
-constexpr double kShareWhenSmall = 0.1;                                                // of ShrinkOptions::runs_max
+constexpr double kShareWhenSmall = 0.07;                                               // of ShrinkOptions::runs_max
 constexpr std::size_t kPatienceMin = 12, kPatienceWhenSmall = 40, kPatienceMax = 100;  // tries without progress
 
 template <class Number>
@@ -23,11 +22,7 @@ double share_of(Number part, Number whole) {
 }  // namespace
 
 ShrinkBudget::ShrinkBudget(const ShrinkOptions& options, const RunRecord& whole)
-    : options_(options),
-      whole_(size_of(whole)),
-      counts_runs_(options.runs_max > 0),
-      is_small_(whole_.calls <= kSmallCalls),
-      size_at_progress_(whole_.work) {}
+    : options_(options), whole_(size_of(whole)), counts_runs_(options.runs_max > 0), calls_(whole_.calls), size_at_progress_(whole_.work) {}
 
 ShrinkBudget::Size ShrinkBudget::size_of(const RunRecord& record) {
   Size size{.items = 1 + record.invoked.size() + record.schedule.size(), .length = 1};
@@ -52,17 +47,22 @@ void ShrinkBudget::announce(std::size_t calls, std::size_t faults) const {
 void ShrinkBudget::count(Size size, Trial::Outcome outcome) {
   ++tried_;
   runs_ += std::max(kCheapestTry, (share_of(size.work, whole_.work) + std::min(1.0, share_of(size.length, whole_.length))) / 2);
-  if (outcome == Trial::Outcome::fails && size.calls <= kSmallCalls && !std::exchange(is_small_, true)) runs_ = 0;
   const bool is_smaller_by_a_tenth = 10 * size.items <= 9 * size_at_progress_;
   const bool has_listed_messages = size.items > size_at_progress_ && size.items > size.work;
-  if (outcome != Trial::Outcome::fails || !(is_smaller_by_a_tenth || has_listed_messages)) return;
+  if (outcome != Trial::Outcome::fails) return;
+  if (!is_small() && size.calls < calls_) tried_at_progress_ = tried_;
+  if (!is_small() && size.calls <= kSmallCalls) runs_ = 0;
+  calls_ = std::min(calls_, size.calls);
+  if (!is_smaller_by_a_tenth && !has_listed_messages) return;
   size_at_progress_ = size.items;
   tried_at_progress_ = tried_;
 }
 
+bool ShrinkBudget::is_small() const { return calls_ <= kSmallCalls; }
+
 bool ShrinkBudget::is_used_up() const {
   const bool is_stuck =
-      tried_ - tried_at_progress_ >= std::clamp(2 * size_at_progress_, kPatienceMin, is_small_ ? kPatienceWhenSmall : kPatienceMax);
+      tried_ - tried_at_progress_ >= std::clamp(2 * size_at_progress_, kPatienceMin, is_small() ? kPatienceWhenSmall : kPatienceMax);
   return options_.site.stopped() || share_used() >= share_ || (counts_runs_ && is_stuck);
 }
 
@@ -72,7 +72,7 @@ double ShrinkBudget::share_of_time() const {
 }
 
 double ShrinkBudget::share_used() const {
-  const double allowed = static_cast<double>(options_.runs_max) * (is_small_ ? kShareWhenSmall : 1);
+  const double allowed = static_cast<double>(options_.runs_max) * (is_small() ? kShareWhenSmall : 1);
   return std::max(share_of_time(), counts_runs_ ? runs_ / allowed : 0);
 }
 

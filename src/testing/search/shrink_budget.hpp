@@ -38,13 +38,15 @@ class ShrinkBudget {
   [[nodiscard]] std::size_t tried() const { return tried_; }
 
  private:
+  [[nodiscard]] bool is_small() const;
   [[nodiscard]] double share_of_time() const;
   [[nodiscard]] double share_used() const;
 
   const ShrinkOptions& options_;
   const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
   const Size whole_;
-  bool counts_runs_, is_small_;
+  bool counts_runs_;
+  std::size_t calls_;  ///< the fewest operations of a failing run so far
   double share_ = 1, runs_ = 0;
   std::size_t size_at_progress_;  ///< the size of the smallest failing run; updated only when it drops by at least 10 %
   std::size_t tried_ = 0, tried_at_progress_ = 0;

@@ -30,20 +30,20 @@ class Target:
     faults: str = "swarm"
 
 
-def run_gate(programs, target, first_seed, seeds):
-    """The number of runs, and what the last one found, or None."""
+def run_gate(programs, target, first_seed, seeds, limits):
+    """The number of runs, and the failure of the last one, or None."""
     with tempfile.TemporaryDirectory() as out:
         servers, config = pathlib.Path(out, "servers.json"), pathlib.Path(out, "gate.json")
         servers.write_text(json.dumps(target.servers))
         subject = {"name": target.name, "server_file": str(servers), **target.subject}
-        config.write_text(json.dumps({"clio_gate": 1, "seeds": {"from": first_seed, "count": seeds}, "stop": "first", "limits": {"shrink": 1},
+        config.write_text(json.dumps({"clio_gate": 1, "seeds": {"from": first_seed, "count": seeds}, "stop": "first", "limits": limits,
                                       "faults": {"swarm": target.faults}, "subjects": [subject]}))
         gate = subprocess.run([programs.resolve() / "clio", "gate", config, "--jobs", "1", "--json", "--out", out],
                               cwd=target.folder, capture_output=True, text=True)
     case = json.loads(gate.stdout)["cases"][0] if gate.returncode in (0, 1) else None
     if case is None or (gate.returncode == 1 and not case["failures"]):
         sys.exit(f"{target.name}: the gate from seed {first_seed} exited with {gate.returncode}\n{gate.stderr}{case and case['complaints']}")
-    return case["runs"], f"{case['failures'][0]['finding']} under seed {case['failures'][0]['seed']}" if case["failures"] else None
+    return case["runs"], case["failures"][0] if case["failures"] else None
 
 
 def search(programs, target, finds_wanted, runs_max):
@@ -51,12 +51,18 @@ def search(programs, target, finds_wanted, runs_max):
     runs = finds = 0
     began = sum(os.times()[2:4])
     while finds < finds_wanted and runs < runs_max:
-        made, finding = run_gate(programs, target, (finds + 1) * FIRST_SEED_OF_GATE + 1, runs_max - runs)
+        made, failure = run_gate(programs, target, (finds + 1) * FIRST_SEED_OF_GATE + 1, runs_max - runs, {"shrink": 1})
+        finding = failure and f"{failure['finding']} under seed {failure['seed']}"
         print(f"{target.name}: {finding or 'nothing'} after {made} runs", file=sys.stderr)
         runs += made
         finds += finding is not None
     print(f"{target.name}: {finds} finds in {runs} runs and {sum(os.times()[2:4]) - began:.0f} CPU seconds", flush=True)
     return finds, runs
+
+
+def print_smallest(programs, target, first_seed, runs_max):
+    _, failure = run_gate(programs, target, first_seed, runs_max, {})
+    print(f"{target.name}:", f"{failure['operations_before']} operations, shrunk to {failure['operations_after']}" if failure else "not found", flush=True)
 
 
 def bound_of_sum(usual_runs):
@@ -84,6 +90,7 @@ def read_options(description):
     parser.add_argument("programs", type=pathlib.Path, help="the folder of the built programs")
     parser.add_argument("names", nargs="*", help="only those whose names begin like this")
     parser.add_argument("--measure", type=int, metavar="FINDS", help="only count the runs for so many finds, up to --runs")
+    parser.add_argument("--shrink", type=int, metavar="SEED", help="only shrink the first find from this seed on, with the default budget")
     parser.add_argument("--runs", type=int, default=1000)
     parser.add_argument("--correct", type=int, metavar="SEEDS", help="only check that the servers without a bug pass so many seeds")
     return parser.parse_intermixed_args()
@@ -97,6 +104,10 @@ def run_benchmark(options, bugs, correct):
     targets = [target for target in targets if target.name.startswith(tuple(options.names) or "")]
     if options.correct:
         return sum(search(options.programs, target, 1, options.correct)[0] for target in targets)
+    if options.shrink:
+        for target in targets:
+            print_smallest(options.programs, target, options.shrink, options.runs)
+        return 0
     if not options.measure:
         return "\n".join(regressions(options.programs, targets)) or 0
     for target in targets:
