@@ -439,13 +439,13 @@ class SimulatedRuntime final : public Runtime {
   void trace_arrival(const Packet& packet, const tracer::Fate& fate) const {
     if (capture_ != nullptr && !fate.lost) capture_->add(packet, now());
     if (!links_.trace || packet.from >= nodes_ || packet.to >= nodes_ || fate.number == 0) return;
-    if (fate.lost) {
+    if (fate.lost || fate.is_discarded) {
       return links_.trace({.at = now(),
                            .what = run::TraceEvent::What::dropped,
                            .node = run::node_at(packet.from),
                            .peer = run::node_at(packet.to),
                            .message = fate.number,
-                           .text = "the sender lost power"});
+                           .text = fate.lost ? "the sender lost power" : "the receiver no longer has the connection"});
     }
     run::TraceEvent event{.at = now(),
                           .what = run::TraceEvent::What::delivered,

@@ -50,7 +50,8 @@ struct Fate {
   std::uint64_t number = 0;  ///< the caller's id for the packet, passed back to Options::arrived
   /// If true, this datagram may be duplicated after its receiver restarts; see Machines::repeat_old_datagrams().
   bool may_come_again = false;
-  bool is_copy = false;  ///< set for Options::arrived if the same datagram has arrived before
+  bool is_copy = false;       ///< set for Options::arrived if the same datagram has arrived before
+  bool is_discarded = false;  ///< set for Options::arrived if data arrives on a connection that its receiver no longer has
 };
 
 /// A packet that has reached another host.

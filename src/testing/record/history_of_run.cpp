@@ -68,7 +68,7 @@ History history_of(const store::RunResult& run, const store::RunConfig& config, 
   HistoryBuilder builder(header);
   builder.set_timed(true);
   builder.reserve(run.operations.size());
-  for (const run::Fault& fault : faults_begun(run, config)) builder.header().annotations.push_back(annotation_of(fault));
+  for (const run::Fault& fault : faults_begun(run, config)) builder.header().annotations.push_back(annotation_of(fault, config.naming()));
   const bool settled = store::has_final_reads(config);
   // Where each key is decided once, every answer has version 1. Two decisions would then look like a failover.
   const bool has_versions = config.protocol == nullptr || store::storing_step(*config.protocol) != store::Step::What::propose;

@@ -216,7 +216,7 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
   // Faults.
 
   void announce(const Fault& fault, bool begins) override {
-    trace({.at = now(), .what = begins ? TraceEvent::What::fault : TraceEvent::What::healed, .text = text_of(fault), .label = label_of(fault)});
+    trace({.at = now(), .what = begins ? TraceEvent::What::fault : TraceEvent::What::healed, .text = text_of(fault, config_.naming()), .label = label_of(fault, config_.naming())});
   }
   void crash(Node node, const Fault& fault, std::size_t) override {
     kill(index(node));

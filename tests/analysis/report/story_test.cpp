@@ -247,6 +247,8 @@ TEST_F(StoryOfRun, ShowsALateMessageOnlyIfTheFailureNeedsIt) {
   send(410, 0, 1, "newer");
   EXPECT_TRUE(struck().empty());
   needed_.messages = {{.from = 0, .to = 1, .at = 390'000, .until = 420'000, .how = StruckMessage::How::late}};
+  EXPECT_TRUE(struck().empty()) << "the fault may have hit the newer message";
+  needed_.messages.front().until = 405'000;
   EXPECT_EQ(struck(), std::vector<std::string>{"late: overtaken"});
 }
 
@@ -270,6 +272,15 @@ TEST_F(StoryOfRun, FoldsWhatTheAnsweringNodesReceived) {
   EXPECT_EQ(sender["others"], 1);
 }
 
+TEST_F(StoryOfRun, CountsNeitherAResetNorWhatArrivedBeforeARestartAsReceived) {
+  answer(1, 100, 0);
+  send(101, 1, 0, "to the old process");
+  add(104, {{"event", "started"}, {"node", 0}});
+  add(105, {{"event", "sent"}, {"from", 2}, {"to", 0}, {"number", 99}, {"message", "reset"}});
+  add(106, {{"event", "delivered"}, {"from", 2}, {"to", 0}, {"number", 99}});
+  EXPECT_EQ(story()["received"].at(0)["silent"], nlohmann::json({1, 2}));
+}
+
 TEST_F(StoryOfRun, TakesNoRedirectionForTheResponse) {
   add(100, {{"event", "invoked"}, {"operation", 1}, {"session", 1}, {"request", 1}});
   add(101, {{"event", "answered"}, {"node", 1}, {"session", 1}, {"request", 1}, {"answer", "redirected to n0"}});
@@ -277,9 +288,7 @@ TEST_F(StoryOfRun, TakesNoRedirectionForTheResponse) {
   add(108, {{"event", "answered"}, {"node", 0}, {"session", 1}, {"request", 1}, {"answer", "ok"}});
   const Judgement judgement = judge("h", load_bytes("h", history_), {.models = {&kLinearizable}});
   const History& history = judgement.history();
-  const Trace::Reply reply = reply_to(history, read_trace(trace_text(), history).value(), id_at<OpId>(1)).value_or(Trace::Reply());
-  EXPECT_EQ(reply.node, 0U);
-  EXPECT_EQ(reply.at, 108'000);
+  EXPECT_FALSE(reply_to(history, read_trace(trace_text(), history).value(), id_at<OpId>(1)));
 }
 
 TEST_F(StoryOfRun, ShowsLinesThatDisagreeAboutTheMissingValue) {

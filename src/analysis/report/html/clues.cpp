@@ -49,10 +49,14 @@ Clues::Sender folded(const Trace& trace, const std::vector<std::size_t>& message
 }
 
 Clues::Receipt receipt_of(const History& history, const Trace& trace, OpId op, const Trace::Reply& reply) {
+  Time begin = history.call(op);
+  for (const Trace::Note& note : trace.notes) {  // a node that restarts forgets what it has received
+    if (note.node == reply.node && note.at <= reply.at && is_of_kind(trace, note, "started")) begin = std::max(begin, note.at);
+  }
   std::vector<std::vector<std::size_t>> by_sender(trace.nodes.size());
   for (std::size_t i = 0; i < trace.messages.size(); ++i) {
     const Trace::Message& message = trace.messages[i];
-    const bool is_meanwhile = history.call(op) <= message.arrived && message.arrived <= reply.at;
+    const bool is_meanwhile = begin <= message.arrived && message.arrived <= reply.at;
     if (message.to == reply.node && is_meanwhile && !message.lost && !message.is_handshake) by_sender[message.from].push_back(i);
   }
   Clues::Receipt receipt{op, reply.node};
@@ -94,6 +98,7 @@ std::optional<Clues::Restart> restart_at(const Trace& trace, const ProvenFaults:
     if (is_of_kind(trace, note, "stopped") && note.at >= trace.from + stop.at * trace.microsecond) life = Life::down;
     if (is_of_kind(trace, note, "started") && life == Life::down) life = Life::second;
     if (!is_of_kind(trace, note, "logged")) continue;
+    if (life == Life::second && restart.before.empty()) break;
     if (life == Life::second) return Clues::Restart{restart.before, note.line};
     if (restart.before.size() == kLinesBeforeRestart) restart.before.erase(restart.before.begin());
     restart.before.push_back(note.line);
@@ -145,14 +150,11 @@ std::optional<Trace::Reply> reply_to(const History& history, const Trace& trace,
   for (const Trace::Reply& reply : trace.replies) {
     if (reply.operation == id) return reply;
   }
-  std::optional<Trace::Reply> first;  // a client may have asked several nodes
+  if (!trace.named) return std::nullopt;  // a client of the included store gets several answers, such as redirections
   for (const Trace::Exchange& exchange : trace.exchanges) {
-    if (exchange.operation != id || !exchange.answer || exchange.at > history.response(op)) continue;
-    if (!trace.named && !trace.texts[exchange.text].starts_with("ok")) continue;
-    if (first && first->node != exchange.node) return std::nullopt;
-    if (!first) first = {id, exchange.node, exchange.at};
+    if (exchange.operation == id && exchange.answer) return Trace::Reply{id, exchange.node, exchange.at};
   }
-  return first;
+  return std::nullopt;
 }
 
 }  // namespace clio

@@ -50,6 +50,10 @@ std::vector<StruckMessage> struck_messages(const Trace& trace, std::span<const M
     for (const StruckMessage& one : all) {
       if (is_hit_by(window, trace, one) && lines.insert(trace.messages[one.message].line).second) first = one;
     }
+    for (std::size_t i = 0; i < trace.messages.size() && window.how == How::late && !lines.empty(); ++i) {
+      if (is_hit_by(window, trace, {i, How::late}))
+        lines.insert(trace.messages[i].line);  // a short delay does not show which message it has hit
+    }
     if (lines.size() == 1) found.push_back(first);
   }
   const auto arrival = [&](const StruckMessage& one) { return trace.messages[one.message].arrival_line; };

@@ -265,7 +265,7 @@ class Reader {
       links_[link] = trace_.messages.size();
       trace_.messages.push_back({.from = node(event.from).value_or(0), .to = node(event.to).value_or(0), .number = *event.number, .sent = at,
                                  .text = intern(has_bytes ? label : event.text), .body = body(event), .line = line_,
-                                 .is_binary = !event.hex.empty(), .is_handshake = !trace_.named && (event.text == "connect" || event.text == "accept" || event.text == "close")});
+                                 .is_binary = !event.hex.empty(), .is_handshake = !trace_.named && (event.text == "connect" || event.text == "accept" || event.text == "close" || event.text == "reset")});
       ++under_way_;
       if (!is_copy_from_start) return;
     }

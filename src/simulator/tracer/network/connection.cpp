@@ -211,6 +211,7 @@ void Connection::arrive(End& from) {
     const bool is_in_stream = segment->kind == Packet::Kind::data || segment->kind == Packet::Kind::close;
     Fate outcome = segment->fate;
     outcome.lost = is_in_stream && segment->epoch != self->wire_.epoch_of(arriving);
+    outcome.is_discarded = segment->kind == Packet::Kind::data && to.state == State::dead;
     self->wire_.arrived(arriving, outcome);
     if (!outcome.lost) self->deliver(from, *segment);
     return to.unread().size() > unread;

@@ -19,7 +19,7 @@ constexpr std::size_t kOperationsShown = 8, kFaultsShown = 6;
 struct TimelineRow {
   run::Time begin = 0, end = 0;
   std::string who, what = {}, place = {};
-  std::string detail = {};
+  std::vector<std::string> details = {};
 };
 
 /// Values with blanks are always in quotes, so this changes only the checker's own words.
@@ -60,7 +60,7 @@ TimelineRow row_of(const History& history, const Words& words, OpId op, const Co
                   : status == Status::fail ? "failed: " + words.did(op)
                                            : "may have" + words.had_done(op).substr(std::string_view("had").size()),
           .place = history.line(op) == 0 ? "" : file + ":" + std::to_string(history.line(op)),
-          .detail = course.received.contains(op) ? course.received.at(op) : ""};
+          .details = course.received.contains(op) ? course.received.at(op) : std::vector<std::string>()};
 }
 
 std::string fault_text(const run::Fault& fault, const Course& course) {
@@ -105,7 +105,7 @@ std::optional<MessageWindow> window_of(const run::Fault& fault) {
 }
 
 std::string gist_of(std::string text) {
-  constexpr std::size_t kGistMax = 80;
+  constexpr std::size_t kGistMax = 110;
   std::ranges::replace_if(
       text, [](unsigned char c) { return c < ' '; }, ' ');
   return shortened(text.erase(text.find_last_not_of(' ') + 1), kGistMax);
@@ -127,23 +127,22 @@ MessageNote note_on(const Trace& trace, const StruckMessage& struck) {
                                ? "before the run"
                                : "at " + decimals(static_cast<double>(in_run(trace, message.sent)) / run::kSecond, 3) + " s";
   return {in_run(trace, message.arrived),
-          link + ", sent " + sent + (struck.how == StruckMessage::How::late ? ", arrives late" : ", arrives again") + end};
+          link + ", sent " + sent + (struck.how == StruckMessage::How::late ? ", arrives late" : ", arrives as a duplicate") + end};
 }
 
-/// Quotes only the message that came most often, so that one line suffices.
-std::string line_on(const Trace& trace, const Clues::Receipt& receipt) {
-  const auto quoted = std::ranges::max_element(receipt.senders, {}, &Clues::Sender::times);
-  std::vector<std::string> parts;
-  for (const Clues::Sender& sender : receipt.senders) {
-    const Trace::Message& message = trace.messages[sender.message];
-    std::string& part = parts.emplace_back("from " + trace.nodes[message.from]);
-    if (sender.times > 1) part += ", " + counted(sender.times, "time");
-    if (sender.others > 0) part += " (and " + counted(sender.others, "other message") + ")";
-    if (&sender == &*quoted) part += ": " + gist_of(trace, message);
-  }
+std::vector<std::string> lines_on(const Trace& trace, const Clues::Receipt& receipt) {
   const auto name = [&](std::uint32_t node) { return trace.nodes[node]; };
-  if (!receipt.silent.empty()) parts.push_back("nothing from " + joined(receipt.silent, ", ", name));
-  return parts.empty() ? "" : "meanwhile, " + name(receipt.node) + " received " + joined(parts, "; ");
+  const std::string start = "while handling it, " + name(receipt.node) + " received ";
+  std::vector<std::string> lines;
+  for (const auto& [place, times, others] : receipt.senders) {
+    const Trace::Message& message = trace.messages[place];
+    std::string& line = lines.emplace_back(start + "from " + name(message.from));
+    if (times > 1) line += ", " + counted(times, "time");
+    if (others > 0) line += " (and " + counted(others, "other message") + ")";
+    line += ": " + gist_of(trace, message);
+  }
+  if (!receipt.silent.empty()) lines.push_back(start + "nothing from " + joined(receipt.silent, ", ", name));
+  return lines;
 }
 
 }  // namespace
@@ -196,7 +195,7 @@ void add_clues(Course& course, const Trace& trace, const Clues& clues) {
     course.messages.push_back(
         {in_run(trace, note.at), trace.nodes[note.node] + " logs" + remarks[note.line] + ": " + gist_of(trace.texts[note.text])});
   }
-  for (const Clues::Receipt& receipt : clues.receipts) course.received[receipt.operation] = line_on(trace, receipt);
+  for (const Clues::Receipt& receipt : clues.receipts) course.received[receipt.operation] = lines_on(trace, receipt);
 }
 
 void add_losses(Course& course, const Trace& trace, Time until) {
@@ -236,7 +235,7 @@ std::vector<std::string> timeline_of(const History& history, std::span<const OpI
     std::string line = padded(aligned(row.begin) + (row.end == row.begin ? "" : " to " + aligned(row.end)) + " s", 2 * width + 8);
     line += padded(row.who, widths[0] + 2) + padded(row.what, widths[1] + 2) + row.place;
     lines.push_back(line.erase(line.find_last_not_of(' ') + 1));
-    if (!row.detail.empty()) lines.push_back(std::string(2 * width + 10, ' ') + row.detail);
+    for (const std::string& detail : row.details) lines.push_back(std::string(2 * width + 10, ' ') + detail);
   }
   return lines;
 }

@@ -25,11 +25,11 @@ struct Course {
   run::Roles roles = {};
   bool has_power_failures = false;  ///< if true, a crash is a power failure, unless Fault::kill marks it as a plain process kill
   std::vector<MessageNote> messages = {};
-  std::vector<run::Fault> shown_by_messages = {};    ///< the message faults whose effect is in `messages`
-  std::map<OpId, std::string> received = {};         ///< what the answering node received during an operation
-  std::vector<MessageNote> losses = {};              ///< what disks lost in the first few power failures
-  std::vector<run::WordedFault> worded_faults = {};  ///< faults that the subject has described itself, in addition to `faults`
-  std::vector<std::string> node_names = {};          ///< if empty, the names follow from `roles`
+  std::vector<run::Fault> shown_by_messages = {};          ///< the message faults whose effect is in `messages`
+  std::map<OpId, std::vector<std::string>> received = {};  ///< what the answering node received during an operation
+  std::vector<MessageNote> losses = {};                    ///< what disks lost in the first few power failures
+  std::vector<run::WordedFault> worded_faults = {};        ///< faults that the subject has described itself, in addition to `faults`
+  std::vector<std::string> node_names = {};                ///< if empty, the names follow from `roles`
 };
 
 /// Lets the subject name the nodes of a new course, and describe its faults if it has its own words for them.

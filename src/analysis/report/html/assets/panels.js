@@ -427,7 +427,7 @@ function messageLink(page, missed) {
   return h(
     "button",
     { type: "button", class: "action", "data-message": message.i, onclick: () => page.goMessage(message.i) },
-    `Show message ${message.number} from ${trace.nodes[message.from]} to ${trace.nodes[message.to]}`,
+    `Show the message from ${trace.nodes[message.from]} to ${trace.nodes[message.to]}`,
   );
 }
 

@@ -159,7 +159,7 @@ function receivedMessages(page) {
   return marks.received.map(({ operation, node, senders, silent }) =>
     clueLine(
       "received",
-      `During “${requestWords(history, operation)}”, ${columns[node + 1]} received`,
+      `While handling “${requestWords(history, operation)}”, ${columns[node + 1]} received`,
       ...senders.map(fromSender),
       silent.length > 0 && `nothing from ${silent.map((other) => columns[other + 1]).join(", ")}`,
     ),

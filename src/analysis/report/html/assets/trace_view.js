@@ -258,7 +258,7 @@ Timeline.prototype.paintMessages = function (shownMessages) {
     }
     if (this.explainsMessages() || (chosen && !this.trace.named && !this.diagram)) {
       c.font = this.small;
-      const text = `${message.name}${message.client ? "" : " " + message.number}${undelivered(this.trace, message) || (message.late ? ", late" : "")}`,
+      const text = `${message.client ? message.name : messageLabel(this.trace, message)}${undelivered(this.trace, message) || (message.late ? ", late" : "")}`,
         w = c.measureText(text).width;
       const x = clamp((message.lost ? x1 : (x0 + x1) / 2) + 6, this.gutter + 4, this.width - w - 4),
         y = message.lost ? y1 - Math.sign(y1 - y0) * 4 : (y0 + y1) / 2;
