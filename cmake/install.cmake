@@ -21,6 +21,7 @@ while(clio_public_headers)
 endwhile()
 install(FILES ${PROJECT_SOURCE_DIR}/adapters/formats/recording/recorder.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/clio)
 
+clio_installed_program(clio)
 install(TARGETS clio RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 include(${CMAKE_CURRENT_LIST_DIR}/playground_page.cmake)
 # A set for each thing that is found alone: who records needs none of the libraries that the checker is linked with.

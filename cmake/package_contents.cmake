@@ -10,6 +10,16 @@ endif()
 # cpack's own call of dpkg-shlibdeps cannot tell the two apart. That program wants to run in a source package, so it gets an empty one.
 file(GLOB_RECURSE library "${prefix}/libclio.so.*.*")
 file(GLOB systems "${prefix}/bin/clio-*")
+
+# Debian 12 has older libraries than GCC 16 needs, so the package brings them.
+cmake_path(GET library PARENT_PATH library_folder)
+file(MAKE_DIRECTORY "${library_folder}/clio")
+foreach(name IN ITEMS libstdc++.so.6 libgcc_s.so.1)
+  execute_process(COMMAND "${CPACK_CLIO_COMPILER}" -print-file-name=${name} OUTPUT_VARIABLE path OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  file(COPY_FILE "${path}" "${library_folder}/clio/${name}")
+endforeach()
+file(COPY_FILE /usr/share/doc/libstdc++6/copyright "${library_folder}/clio/copyright")
+
 set(source_package "${CPACK_TOPLEVEL_DIRECTORY}/dependencies")
 file(WRITE "${source_package}/debian/control" "")
 execute_process(COMMAND dpkg-shlibdeps -O --ignore-missing-info -dDepends "${prefix}/bin/clio" ${library} -dRecommends ${systems}

@@ -32,6 +32,11 @@ if(NOT EMSCRIPTEN)
   endforeach()
 endif()
 
+# clio_installed_program(TARGET): lets the program find the libraries that the .deb brings.
+function(clio_installed_program target)
+  set_target_properties(${target} PROPERTIES INSTALL_RPATH "${clio_origin}/../${CMAKE_INSTALL_LIBDIR}/clio" BUILD_WITH_INSTALL_RPATH ON)
+endfunction()
+
 # clio_origin: in a search path for libraries, the folder of the file that is being loaded.
 # clio_export_only_c: a shared library hides the symbols of the static libraries inside it.
 if(APPLE)

@@ -39,6 +39,7 @@ function(clio_system name header)
   install(CODE "if(NOT EXISTS \"$<TARGET_FILE:clio-${name}>\")
     message(FATAL_ERROR \"clio-${name} is not built. First run: cmake --build ${PROJECT_BINARY_DIR} --target systems\")
   endif()" COMPONENT systems EXCLUDE_FROM_ALL)
+  clio_installed_program(clio-${name})
   install(TARGETS clio-${name} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT systems EXCLUDE_FROM_ALL)
 endfunction()
 

@@ -77,8 +77,8 @@ deb=$work/deb
 dpkg-deb -x "$work"/packages/clio_*.deb "$deb"
 depends=$(dpkg-deb -f "$work"/packages/clio_*.deb Depends)
 recommends=$(dpkg-deb -f "$work"/packages/clio_*.deb Recommends)
-# libraries_of PROGRAM...: all that the loader finds for them
-libraries_of() { ldd "$@" | grep -E '^\s' | grep -oE '/[^ ]*\.so[^ ]*' | sort -u; }
+# libraries_of PROGRAM...: all that the loader finds for them outside the package
+libraries_of() { ldd "$@" | grep -E '^\s' | grep -oE '/[^ ]*\.so[^ ]*' | grep -vF "$deb/" | sort -u; }
 # is_named LIBRARY FIELD: the field names the library's package
 is_named() {
   local package
@@ -89,6 +89,7 @@ for library in $(libraries_of "$deb/usr/bin/clio"); do
   is_named "$library" "$depends" || fail "Depends does not name the package of $library: $depends"
   cp -L --parents "$library" "$deb"
 done
+mkdir -p "$deb/proc/self" && ln -s /usr/bin/clio "$deb/proc/self/exe"  # the loader finds the package's own libraries from there
 judges "$deb" /usr/bin/clio /usr
 is_complete "$deb" /usr
 
