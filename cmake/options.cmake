@@ -33,7 +33,7 @@ function(clio_compile_alone folder)
     clio_compile_alone(${subfolder})
   endforeach()
 endfunction()
-# GCC needs about five parts of time at -O3 or -O2, three at -O1 and two at -Og.
+# As measured with GCC 12, compiling takes about five parts of time at -O3 or -O2, three at -O1 and two at -Og.
 # Code then runs a fifth more instructions at -O1, and half more at -Og. So only sources that are hot in a benchmark get -O3.
 set(clio_cold_code $<$<CONFIG:Release>:-O1> $<$<CONFIG:Release>:-fstrict-aliasing>)
 if(EMSCRIPTEN)

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs Clio; run it as root. The package is built or downloaded once, and kept in the current directory (clio.deb or clio.tar.gz) for a cache or later jobs.
-#     clio/install.sh https://example.org/clio.git                 builds from source, on Debian or Ubuntu
+#     clio/install.sh https://example.org/clio.git                 builds from source, on Debian or Ubuntu with GCC 16 and CMake 4.4
 #     clio/install.sh https://example.org/clio-0.9.0-Linux.tar.gz  unpacks a release's tarball into $PREFIX (/usr/local), on any Linux
 # On arm64, the tarball's name ends in -Linux-aarch64.tar.gz.
 # You can also pass a local path instead of a tarball's URL. A .deb works the same way, but only on the system that it was built for.
