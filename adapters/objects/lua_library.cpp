@@ -2,8 +2,8 @@
 //
 // Functions that reach the world, catch errors or set metatables are removed, so a script cannot swallow the error of a limit, and no table
 // has __len or __index. Some functions are wrapped: those that can loop for longer than it takes to go through the interpreter's memory,
-// those that print addresses, and those that must know large integers. A wrapper has Lua's own function as its first upvalue.
-// Tested by tests/adapters/objects/lua_limits_test.cpp and lua_values_test.cpp.
+// those that print addresses or read the clock, and those that must know large integers. A wrapper has Lua's own function as its first
+// upvalue. Tested by tests/adapters/objects/lua_limits_test.cpp and lua_values_test.cpp.
 #include "adapters/objects/lua_library.hpp"
 
 #include <algorithm>
@@ -47,6 +47,39 @@ int bounded_move(lua_State* state) {
   return call_wrapped(state);
 }
 
+/// Whether the value on top of the stack sorts before the one below it. The second argument of the running function compares them.
+bool sorts_before(lua_State* state) {
+  if (lua_isnil(state, 2)) return lua_compare(state, -1, -2, LUA_OPLT) != 0;
+  lua_pushvalue(state, 2);
+  lua_pushvalue(state, -2);
+  lua_pushvalue(state, -4);
+  lua_call(state, 2, 1);
+  const bool is_before = lua_toboolean(state, -1) != 0;
+  lua_pop(state, 1);
+  return is_before;
+}
+
+/// A stable merge sort of the first argument. Its buffer is a table, because an error jumps out of this frame.
+int merge_sort(lua_State* state, lua_Integer size) {
+  lua_settop(state, 2);
+  lua_newtable(state);
+  for (lua_Integer width = 1; width < size; width *= 2) {
+    for (lua_Integer i = 1; i <= size; ++i) lua_rawgeti(state, 1, i), lua_rawseti(state, 3, i);
+    for (lua_Integer first = 1; first + width <= size; first += 2 * width) {
+      const lua_Integer middle = first + width, end = std::min(middle + width, size + 1);
+      for (lua_Integer left = first, right = middle, to = first; left < middle; ++to) {
+        lua_rawgeti(state, 3, left);
+        lua_rawgeti(state, 3, right);
+        const bool takes_right = right < end && sorts_before(state);
+        lua_remove(state, takes_right ? -2 : -1);
+        lua_rawseti(state, 1, to);
+        ++(takes_right ? right : left);
+      }
+    }
+  }
+  return 0;
+}
+
 /// The hook sees a comparison that is written in Lua. Any other may compare whole strings.
 int bounded_sort(lua_State* state) {
   constexpr std::uint64_t kBytesForARound = 256;
@@ -60,7 +93,11 @@ int bounded_sort(lua_State* state) {
     }
     Interpreter::expect_rounds(state, rounds * static_cast<std::uint64_t>(std::bit_width(size)));
   }
-  return call_wrapped(state);
+  constexpr lua_Unsigned kFixedPivotsMax = 100;  // RANLIMIT in ltablib.c: in a longer list, Lua may choose pivots by the clock
+  if (!lua_istable(state, 1) || lua_rawlen(state, 1) <= kFixedPivotsMax) return call_wrapped(state);
+  if (!lua_isnoneornil(state, 2)) luaL_checktype(state, 2, LUA_TFUNCTION);
+  Interpreter::expect_rounds(state, lua_rawlen(state, 1));
+  return merge_sort(state, static_cast<lua_Integer>(lua_rawlen(state, 1)));
 }
 
 /// Memory bounds the repetitions of all strings but the empty one.
@@ -114,6 +151,19 @@ int format_without_addresses(lua_State* state) {
   return print_contents(state);
 }
 
+/// Lua adds the line only to a string.
+int error_with_contents(lua_State* state) {
+  if (lua_isnone(state, 1)) lua_pushnil(state);
+  if (lua_istable(state, 1))
+    static_cast<StateText*>(lua_touserdata(state, lua_upvalueindex(2)))->push_text_of(state, 1);
+  else if (lua_isfunction(state, 1))
+    lua_pushliteral(state, "function");
+  else
+    luaL_tolstring(state, 1, nullptr);
+  lua_replace(state, 1);
+  return call_wrapped(state);
+}
+
 int type_with_large(lua_State* state) {
   if (large_integer(state, 1) != nullptr) lua_pushinteger(state, 0), lua_replace(state, 1);
   return call_wrapped(state);
@@ -156,6 +206,7 @@ void open_library(lua_State* state, StateText& writer) {
   push_unordered(state), lua_setfield(state, -2, "unordered");
   push_null(state), lua_setfield(state, -2, "null");
   wrap("tostring", print_contents), wrap("tonumber", tonumber_with_large), wrap("type", type_with_large);
+  wrap("error", error_with_contents);
 
   open(LUA_TABLIBNAME, luaopen_table);
   wrap("insert", bounded_shift<3>), wrap("remove", bounded_shift<2>), wrap("move", bounded_move), wrap("sort", bounded_sort);

@@ -1,9 +1,19 @@
 // Tested by tests/adapters/objects/lua_test.cpp and tests/store/script_errors_test.cpp.
 #include "adapters/objects/lua_sandbox.hpp"
 
+#include <clocale>
+
 #include "adapters/objects/lua_values.hpp"
 
 namespace clio::lua {
+
+bool call_in_c_locale(lua_State* state) {
+  static auto* const kPlain = newlocale(LC_ALL_MASK, "C", nullptr);
+  auto* const before = uselocale(kPlain);
+  const int status = lua_pcall(state, 1, 0, 0);
+  uselocale(before);
+  return status == LUA_OK;
+}
 
 std::string take_error(lua_State* state) {
   std::size_t size = 0;

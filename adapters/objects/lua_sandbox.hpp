@@ -7,6 +7,10 @@
 /// What every user of scripts needs besides an Interpreter and its library: loading a script, and catching its errors.
 namespace clio::lua {
 
+/// Calls a function with one argument in protected mode. Lua compares strings and prints numbers by the locale, which a program that embeds
+/// Clio may have set.
+[[nodiscard]] bool call_in_c_locale(lua_State* state);
+
 /// Calls body() in protected mode, on a stack whose first slot is in use. Returns false if Lua raised an error; call take_error() then.
 /// A Lua error jumps out of body(), so no frame inside it may own a resource.
 template <class Body>
@@ -16,7 +20,7 @@ template <class Body>
     return 0;
   });
   lua_pushlightuserdata(state, &body);
-  return lua_pcall(state, 1, 0, 0) == LUA_OK;
+  return call_in_c_locale(state);
 }
 
 /// Returns the message of the error on top of the stack, and empties the stack.

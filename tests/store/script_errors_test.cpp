@@ -51,12 +51,21 @@ TEST(ScriptErrors, InTheDeclarationAreFoundWhenItIsLoaded) {
             "protocol.reads is \"primary\"; expected one of sticky, any"},
            {"protocol = { guarantees = {}, mutants = { 'early' } }", "protocol.mutants is [\"early\"]; expected names with descriptions"},
            {"protocol = { guarantees = {} } function invariants() end", "invariants is not a handler; did you mean invariant?"},
+           {"protocol = { guarantees = {} } local function invariant() end",
+            "invariant is never called, because a handler must be a global"},
+           {"protocol = { guarantees = {} } local on_start = function() end", "on_start is never called"},
+           {"protocol = { guarantees = {} } local M = {} function M.on_view() end", "on_view is never called"},
+           {"protocol = { guarantees = {} } local function invarient() end",
+            "invarient is never called, because a handler must be a global function; did you mean invariant?"},
            {"send(0, { type = 'a' })", "p.lua:1: only a handler"},
            {"while true do end", "p.lua:1: runs for too long"}}) {
     const Result<const Entry*, std::string> loaded = script_protocol("folder/p.lua", text + handler);
     ASSERT_FALSE(loaded) << text;
     EXPECT_NE(loaded.error().find(message), std::string::npos) << loaded.error();
   }
+  for (const std::string text :
+       {"local function invariant(holds) assert(holds) end invariant(true)", "if mutant then function invariant() end end"})
+    EXPECT_TRUE(script_protocol("p.lua", kDeclaration + text + handler)) << text;
   EXPECT_EQ(script_protocol("p.lua", kDeclaration).error(), "p.lua: defines no function on_request(node, request)");
 }
 
@@ -65,8 +74,8 @@ TEST(ScriptErrors, NameTheFileTheLineTheNodeAndTheInput) {
             "p.lua:3: attempt to index a nil value (field 'data'); n0 was handling the request write k0 7 from c0");
   EXPECT_EQ(error_by_hand("function on_request(_, r) send(1, { type = 'copy', write = r }) end\nfunction on_message() error('no') end"),
             "p.lua:3: no; n1 was handling the message {type: copy, write: write k0 7} from n0");
-  EXPECT_EQ(error_by_hand("function on_request() set_timer('retry', 5) end\nfunction on_timer() error({}) end"),
-            "p.lua:3: raised an error that is not a string; n0 was handling the timer \"retry\"");
+  EXPECT_EQ(error_by_hand("function on_request() set_timer('retry', 5) end\nfunction on_timer() error({ code = 7 }) end"),
+            "p.lua:3: table: {\"code\":7}; n0 was handling the timer \"retry\"");
   EXPECT_EQ(error_by_hand("function on_request() end function on_view() error('no') end"), "p.lua:2: no; n0 was handling view 1");
   EXPECT_EQ(error_by_hand("function on_request() end function on_start() error('no') end"), "p.lua:2: no; n0 was starting");
 }

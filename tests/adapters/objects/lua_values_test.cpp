@@ -22,6 +22,24 @@ std::string returning(const std::string& expression, const std::string& members)
   return script_verdict(object_of("function f(state, op) return " + expression + " end"), {R"("op":"f",)" + members});
 }
 
+TEST(LuaValues, ALongListIsSortedWithoutTheClockAndKeepsTheOrderOfTies) {
+  const auto object = object_of(R"(function f(state, op)
+    local list, numbers = {}, {}
+    for i = 1, op.value do list[i], numbers[i] = { key = i * i % 7, place = i }, i * 7919 % 1009 end
+    table.sort(list, function(a, b) return a.key < b.key end)
+    table.sort(numbers)
+    for i = 2, op.value do
+      local a, b = list[i - 1], list[i]
+      if a.key > b.key or (a.key == b.key and a.place >= b.place) or numbers[i - 1] >= numbers[i] then return i end
+    end
+    return #list + #numbers
+  end)");
+  for (const int size : {101, 128, 601})
+    EXPECT_EQ(script_verdict(object, {R"("op":"f","value":)" + std::to_string(size) + R"(,"result":)" + std::to_string(2 * size)}),
+              "satisfied")
+        << size;
+}
+
 TEST(LuaValues, ATableInTwoPlacesOfTheStateStaysOneTable) {
   for (const std::string initial : {"local t = { n = 0 } initial = { a = t, b = { t } }",
                                     "function initial() local s = { n = 0, b = {} } s.a, s.b[1] = s, s return s end"}) {
