@@ -30,7 +30,8 @@ std::optional<Node> HandClients::home(const Step& request) const {
 ClientRequest HandClients::begin(const Step& step, Time now) {
   Command command;
   if (step.what != Step::What::read)
-    command = {.operation = step.what == Step::What::write ? Operation::write : Operation::cas, .value = step.value};
+    command = {
+        .operation = step.what == Step::What::write ? Operation::write : Operation::cas, .value = step.value, .expected = step.expected};
   command.key = step.key;
   Client& client = clients_[index(step.client)];
   client.operation = operations_.size();
@@ -48,6 +49,8 @@ bool HandClients::hear(Node from, const Reply& reply, Time now) {
   const Answer& answer = reply.answer;
   client.operation.reset();
   operation.response = now;
+  client.redirects = answer.outcome == Outcome::redirected ? (client.redirects + 1) % nodes_ : 0;
+  if (client.redirects == 0) client.succeeded.push_back(answer.outcome == Outcome::ok);
   if (answer.outcome == Outcome::uncertain) return true;
   const bool was_at_home = operation.command.operation == Operation::read || writes_stay_;
   if (answer.outcome == Outcome::redirected && was_at_home && follows_redirects_)
@@ -77,7 +80,8 @@ std::string HandClients::fingerprint(Ordering ordering) const {
   std::string bytes;
   for (std::size_t i = 0; i < clients_.size(); ++i) {
     const Client& client = clients_[i];
-    bytes += bytes_of(client.requests, client.operation ? client.at : kNobody, client.home.value_or(kNobody), client.context);
+    bytes += bytes_of(client.requests, client.redirects, client.succeeded.size(), client.operation ? client.at : kNobody,
+                      client.home.value_or(kNobody), client.context);
     for (const Recorded& one : operations_) {
       if (index(one.session) != i) continue;
       bytes += bytes_of(one.command, one.status, one.success, one.value);

@@ -17,12 +17,13 @@ enum class Ordering : std::uint8_t {
   session     ///< nothing; this suffices for models that ignore real time
 };
 
-/// The clients of a step-by-step run, and their operations. A client sends each request to one node and never retries it.
+/// The clients of a step-by-step run, and their operations. A client sends each request to one node. If it is redirected, that
+/// operation has failed, and only another step can send the request again.
 class HandClients {
  public:
   explicit HandClients(const RunConfig& config);
 
-  /// Begins the operation for a write, propose or read step. Precondition: the step's client has no pending operation.
+  /// Begins the operation for a write, propose, cas or read step. Precondition: the step's client has no pending operation.
   [[nodiscard]] ClientRequest begin(const Step& step, Time now);
   /// Completes the operation that `reply` responds to. Returns false if the client is no longer waiting for that response.
   bool hear(Node from, const Reply& reply, Time now);
@@ -40,6 +41,11 @@ class HandClients {
   [[nodiscard]] NodeSet awaited() const;
   /// Returns the idempotence token of the client's latest operation. Token::request numbers the client's operations from 1.
   [[nodiscard]] Token token(Session client) const { return {client, clients_[index(client)].requests}; }
+  /// Returns how many different requests the client has finished. A redirected request counts only once it has been to as many nodes as
+  /// there are.
+  [[nodiscard]] std::size_t finished(Session client) const { return clients_[index(client)].succeeded.size(); }
+  /// Precondition: `place` is less than finished(client).
+  [[nodiscard]] bool has_succeeded(Session client, std::size_t place) const { return clients_[index(client)].succeeded[place]; }
   [[nodiscard]] const std::vector<Recorded>& operations() const { return operations_; }
   /// Returns a string that identifies the clients' state, so that explore() can recognise states that it has visited. The string covers the
   /// requests, the responses, the `ordering` of the operations, and the node that each client waits for or stays at.
@@ -52,6 +58,8 @@ class HandClients {
     std::optional<Node> home;
     std::uint64_t requests = 0;
     Context context;
+    std::size_t redirects = 0;    ///< of the current request
+    std::vector<bool> succeeded;  ///< for each finished request
   };
 
   std::vector<Client> clients_;
@@ -63,6 +71,8 @@ class HandClients {
 
 /// Returns the kind of step that stores a value: `propose` if the protocol decides a value only once, and otherwise `write`.
 [[nodiscard]] Step::What storing_step(const Entry& protocol);
+/// True if clients can send a compare-and-set with an expected value of their choice.
+[[nodiscard]] inline bool takes_cas(const Entry& protocol) { return protocol.cas && storing_step(protocol) == Step::What::write; }
 /// Returns the number of keys in a step-by-step run.
 [[nodiscard]] Key hand_keys(const Entry& protocol);
 /// True if each client sends all its reads to one node, until that node redirects it. If every node accepts writes, they go there too.

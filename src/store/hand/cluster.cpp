@@ -38,6 +38,12 @@ void sync_disk(Cluster::Host& host) {
   }
 }
 
+void crash(Cluster::Host& host) {
+  host.protocol.reset();
+  host.unsynced.clear();
+  host.timers.clear();
+}
+
 }  // namespace
 
 bool may_wait_for_one_node(const Entry& protocol) { return protocol.by_hand && protocol.by_hand->may_wait_for_one_node; }
@@ -141,6 +147,7 @@ void Cluster::step(Node node, const Input& input, Listener& listener, std::vecto
     } else {
       const auto* persist = std::get_if<Persist>(&effect);
       const bool sync = persist != nullptr && persist->sync;
+      if (sync && listener.crashes_before_sync(node)) return crash(mine);
       mine.unsynced.push_back(std::move(effect));
       if (sync) sync_disk(mine);
     }
@@ -199,14 +206,8 @@ void Cluster::take(Step::What what, Node node, Listener& listener, std::size_t n
   if (what == Step::What::wait) return wait(listener);
   if (what == Step::What::restart) return start(node, listener);
   if (what == Step::What::timer) return fire(node, own_timers(host(node)).at(nth - 1), listener);
-  Host& mine = own(node);
-  if (what == Step::What::crash) {
-    mine.protocol.reset();
-    mine.unsynced.clear();
-    mine.timers.clear();
-  } else {
-    mine.isolated = what == Step::What::isolate;
-  }
+  if (what == Step::What::crash) return crash(own(node));
+  own(node).isolated = what == Step::What::isolate;
 }
 
 Cluster Cluster::after(Step::What what, Node node) const {

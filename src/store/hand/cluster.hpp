@@ -19,9 +19,9 @@ namespace clio::store {
 /// The nodes of a step-by-step run (hand_run.hpp), with their disks and timers. This is a value type: copies are cheap and share unchanged
 /// nodes. The caller provides the network and the clients. HandRun and explore() both use this class, so they follow the same rules.
 ///
-/// A node's step is atomic. Some protocols have a manager, an extra node that decides the membership (the view). Messages to and from the
-/// manager arrive immediately, so they are not separate steps. The manager's clock advances only in a wait step. Without a manager, a
-/// node's clock advances when its timer fires.
+/// A node's step is atomic, unless the listener crashes the node. Some protocols have a manager, an extra node that decides the membership
+/// (the view). Messages to and from the manager arrive immediately, so they are not separate steps. The manager's clock advances only in a
+/// wait step. Without a manager, a node's clock advances when its timer fires.
 class Cluster {
  public:
   /// An observer that the cluster notifies of everything that a node does, except for messages to and from the manager.
@@ -32,6 +32,8 @@ class Cluster {
     virtual void replied(Node from, const Reply& reply) = 0;
     virtual void noted(Node /*node*/, const Note& /*note*/) {}
     virtual void stepped(Node /*node*/) {}
+    /// Called before the node syncs a record. If it returns true, the node crashes instead, and its further effects are lost.
+    virtual bool crashes_before_sync(Node /*node*/) { return false; }
     /// Returns the string to which a node appends the explanation of its next step (Effects::explanation), or null for no explanation.
     virtual std::string* explanation() { return nullptr; }
   };

@@ -55,6 +55,10 @@ class Search {
         transitions_(*config.protocol, config.protocol_options()),
         size_(transitions_.first().size()) {
     const auto word = [](std::size_t bound) { return static_cast<std::uint32_t>(std::min(bound, kHandStepsMax)); };
+    for (const std::vector<Access>& accesses : bounds.clients) {
+      result_.succeeded.emplace_back(accesses.size());
+      values_ += std::count_if(accesses.begin(), accesses.end(), [](Access one) { return one.operation != Operation::read; });
+    }
     row_ = {number_of(HandClients(config), 0), 0, word(bounds.crashes), word(bounds.timeouts), word(bounds.waits), word(bounds.isolations)};
     row_.insert(row_.end(), transitions_.first().begin(), transitions_.first().end());
     states_.add(row_);
@@ -89,6 +93,7 @@ class Search {
       planned.step.what = move.what;
       if (asks(move)) planned.step = request_of(pasts_[states_[before][kPast]], move);
       planned.step.node = node_at(move.node);
+      planned.step.crash = move.crash;
       if (move.what == Step::What::timer) planned.step.nth = move.item + 1;
       if (move.what == Step::What::deliver) {
         const Transitions::Message& message = transitions_.message(move.item);
@@ -103,9 +108,7 @@ class Search {
   }
 
  private:
-  static bool asks(Move move) {
-    return move.what == Step::What::write || move.what == Step::What::propose || move.what == Step::What::read;
-  }
+  static bool asks(Move move) { return begins_operation(move.what); }
   static Step request_of(const Past& past, Move move) {
     Step step = std::find_if(past.requests.begin(), past.requests.end(), [&](const auto& one) { return one.second == move.item; })->first;
     step.node = node_at(move.node);
@@ -149,12 +152,27 @@ class Search {
     offer(Step::What::wait, {}, kWaits);
   }
 
-  /// Takes a move from a state, and judges the state that it leads to if that is new.
+  /// Takes a move from a state: whole, and with each crash that can interrupt it.
   void follow(std::uint32_t state, Move move, std::optional<Word> bound = {}) {
     if (result_.end != End::confirmed) return;
+    const RowNumbers::Row row = states_[state];
+    const Transitions::Outcome& whole = transitions_.outcome(row.subspan(kHosts, size_), move);
+    arrive(state, move, whole, bound);
+    for (std::size_t i = 0; i < whole.crashes.size() && row[kCrashes] > 0 && result_.end == End::confirmed; ++i) {
+      move.crash = whole.crashes[i];
+      arrive(state, move, transitions_.outcome(row.subspan(kHosts, size_), move), bound);
+    }
+  }
+
+  static Node crashed_by(Move move) {
+    if (move.what == Step::What::crash) return node_at(move.node);
+    return move.crash.sync > 0 ? move.crash.node : kNobody;
+  }
+
+  /// Judges the state that a move leads to, if that state is new.
+  void arrive(std::uint32_t state, Move move, const Transitions::Outcome& outcome, std::optional<Word> bound) {
     ++result_.transitions;
     const RowNumbers::Row row = states_[state];
-    const Transitions::Outcome& outcome = transitions_.outcome(row.subspan(kHosts, size_), move);
     const auto known = [&](std::uint32_t message) {
       return std::binary_search(row.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row.end(), message) || is_useless(row, message);
     };
@@ -164,9 +182,10 @@ class Search {
 
     row_.assign(row.begin(), row.end());
     if (bound) --row_[*bound];
+    if (move.crash.sync > 0) --row_[kCrashes];
     for (const auto& [node, host] : outcome.changed) row_[kHosts + index(node)] = host;
     update_messages(outcome);
-    if (asks(move) || move.what == Step::What::crash || !outcome.replies.empty()) row_[kPast] = past_after(row[kPast], move, outcome);
+    if (asks(move) || crashed_by(move) != kNobody || !outcome.replies.empty()) row_[kPast] = past_after(row[kPast], move, outcome);
     if (outcome.decided) row_[kDecided] = static_cast<std::uint32_t>(*outcome.decided);
     const bool disagreed = row[kDecided] != 0 && row[kDecided] != row_[kDecided];
     if (disagreed) row_[kDecided] = ~std::uint32_t{0};
@@ -233,9 +252,7 @@ class Search {
     const Time now = pasts_[before].now + 2;
     if (asks(move)) static_cast<void>(clients.begin(request_of(pasts_[before], move), now - 1));
     for (const auto& [from, reply] : outcome.replies) clients.hear(from, reply, now);
-    if (move.what == Step::What::crash) {
-      for (const Session client : clients.waiting_at(node_at(move.node))) clients.give_up(client, now);
-    }
+    for (const Session client : clients.waiting_at(crashed_by(move))) clients.give_up(client, now);
     return after_event_.emplace_back(number_of(clients, now));
   }
 
@@ -249,18 +266,30 @@ class Search {
       const Session client = session_at(i);
       for (std::size_t place = 0; place < bounds_.clients[i].size(); ++place) {
         const Access access = bounds_.clients[i][place];
-        Step step{.what = Step::What::read, .client = client, .key = access.key};
-        if (access.operation != Operation::read)
-          step = {.what = storing_step(*config_.protocol), .client = client, .key = access.key, .value = ++value};
-        if (clients.waiting(client) || place != clients.token(client).request) continue;
+        value += access.operation == Operation::read ? 0 : 1;
+        if (place < clients.finished(client) && clients.has_succeeded(client, place)) result_.succeeded[i][place] = true;
+        if (clients.waiting(client) || place != clients.finished(client)) continue;
         // Clients that ask the same differ only in their names and values, so they may as well begin in order. But a script may compare
         // names or values.
         const bool is_like_previous = config_.protocol->script == nullptr && i > 0 && bounds_.clients[i] == bounds_.clients[i - 1];
         if (is_like_previous && clients.token(session_at(i - 1)).request == 0) continue;
-        past.requests.emplace_back(step, transitions_.number_of(HandClients(clients).begin(step, now)));
+        for (const Step& step : steps_for(client, access, value))
+          past.requests.emplace_back(step, transitions_.number_of(HandClients(clients).begin(step, now)));
       }
     }
     return known->second;
+  }
+
+  /// The requests that the client may send for this operation, without their node.
+  [[nodiscard]] std::vector<Step> steps_for(Session client, Access access, std::int64_t value) const {
+    if (access.operation == Operation::read) return {{.what = Step::What::read, .client = client, .key = access.key}};
+    const bool is_cas = access.operation == Operation::cas && takes_cas(*config_.protocol);
+    std::vector<Step> steps{
+        {.what = is_cas ? Step::What::cas : storing_step(*config_.protocol), .client = client, .key = access.key, .value = value}};
+    for (std::int64_t other = 1; is_cas && other <= std::max<std::int64_t>(values_, 2); ++other) {
+      if (other != value) steps.emplace_back(Step(steps.front())).expected = other;
+    }
+    return steps;
   }
 
   const RunConfig& config_;
@@ -268,8 +297,9 @@ class Search {
   bool eager_;
   const std::function<bool(const RunResult&)>& acceptable_;
   Transitions transitions_;
-  std::size_t size_;   ///< of the cluster
-  RowNumbers states_;  ///< in the order of the search, so also its queue
+  std::size_t size_;         ///< of the cluster
+  std::int64_t values_ = 0;  ///< how many the clients store
+  RowNumbers states_;        ///< in the order of the search, so also its queue
   std::deque<std::pair<std::uint32_t, Move>> origins_;
   std::vector<std::uint32_t> row_, untried_;
   std::deque<Past> pasts_;
@@ -292,7 +322,9 @@ void play(HandRun& run, const std::vector<Planned>& plan) {
       const auto is_it = [&](const HandRun::Message& one) {
         return one.from == step.node && one.to == step.to && one.bytes == planned->bytes;
       };
-      const auto needs_it = [&](const Planned& one) { return one.step == planned->step && one.bytes == planned->bytes; };
+      const auto needs_it = [&](const Planned& one) {
+        return one.step.what == step.what && is_it({.from = one.step.node, .to = one.step.to, .bytes = one.bytes});
+      };
       const std::vector<HandRun::Message>& in_flight = run.in_flight();
       const auto position = static_cast<std::size_t>(std::find_if(in_flight.begin(), in_flight.end(), is_it) - in_flight.begin());
       CLIO_ASSERT(position < in_flight.size());
@@ -300,6 +332,7 @@ void play(HandRun& run, const std::vector<Planned>& plan) {
         must_take(run, run.step_on(position, Step::What::duplicate));
       }
       step = run.step_on(position, Step::What::deliver);
+      step.crash = planned->step.crash;
     }
     must_take(run, step);
   }

@@ -23,10 +23,10 @@ struct Access {
 /// Limits the schedules (sequences of steps) that explore() tries. Within these bounds, any message may be delayed, lost or delivered any
 /// number of times.
 struct Bounds {
-  /// The operations of each client, in order. The search tries sending each operation to every node that the client may contact. Writes
-  /// (or proposals) use the values 1, 2, ... in turn.
+  /// The operations of each client, in order. The search tries sending each operation to every node that the client may contact. Writes,
+  /// proposals and compare-and-sets store the values 1, 2, ... in turn. A compare-and-set may expect any of the others, or no value.
   std::vector<std::vector<Access>> clients;
-  std::size_t crashes = 1;     ///< the maximum number of crashes; a crashed node may restart or stay down
+  std::size_t crashes = 1;     ///< the maximum number of crashes; also within a step; a crashed node may restart or stay down
   std::size_t timeouts = 1;    ///< how many times a timer may fire, not counting firings that change nothing
   std::size_t waits = 1;       ///< how many times the clock of the membership manager may advance
   std::size_t isolations = 0;  ///< how many times a running node may be disconnected from the manager
@@ -51,7 +51,9 @@ struct Exploration {
   std::uint64_t states = 0, transitions = 0, histories = 0;
   std::size_t depth = 0;      ///< how many steps deep the breadth-first search went
   bool cut_by_steps = false;  ///< true if Bounds::steps truncated some schedules
-  std::size_t bytes = 0;      ///< the approximate memory use of the search
+  /// For each operation of Bounds::clients, whether it has succeeded in some schedule.
+  std::vector<std::vector<bool>> succeeded;
+  std::size_t bytes = 0;  ///< the approximate memory use of the search
 };
 
 /// Searches all schedules of a step-by-step run, breadth first and on one thread. The result depends only on the arguments.

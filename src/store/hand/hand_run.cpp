@@ -17,7 +17,6 @@ constexpr std::array kStepsOnMessages{Step::What::deliver, Step::What::drop, Ste
 constexpr std::array kStepsOfNodes{Step::What::timer, Step::What::crash, Step::What::restart, Step::What::isolate, Step::What::reconnect};
 
 bool is_on_message(Step::What what) { return std::find(kStepsOnMessages.begin(), kStepsOnMessages.end(), what) != kStepsOnMessages.end(); }
-bool begins_operation(Step::What what) { return what == Step::What::write || what == Step::What::propose || what == Step::What::read; }
 
 bool is_meant(const HandRun::Message& message, const Step& step) {
   return message.from == step.node && message.to == step.to && message.name == step.message;
@@ -96,8 +95,8 @@ Step HandRun::step_on(std::size_t position, Step::What what) const {
 std::string HandRun::objection(const Step& step) const {
   const std::string node = node_name(step.node), client = client_name(step.client);
   if (steps_.size() >= kHandStepsMax) return "a step-by-step run supports at most " + std::to_string(kHandStepsMax) + " steps";
-  if (index(step.node) >= cluster_.replicas())
-    return "there is no " + node + "; the last node is " + node_name(node_at(cluster_.replicas() - 1));
+  if (const Node last = std::max(step.node, step.crash.node); index(last) >= cluster_.replicas())
+    return "there is no " + node_name(last) + "; the last node is " + node_name(node_at(cluster_.replicas() - 1));
   if (index(step.client) >= config_.workload.sessions) {
     return "there is no " + client + "; the last client is " + client_name(session_at(config_.workload.sessions - 1));
   }
@@ -113,7 +112,8 @@ std::string HandRun::objection(const Step& step) const {
   }
   if (step.what == Step::What::give_up) return waiting(step.client) ? "" : client + " is not waiting for a response";
   if (begins_operation(step.what)) {
-    if (step.what != Step::What::read && step.what != storing_step(*config_.protocol)) {
+    if (step.what == Step::What::cas && !takes_cas(*config_.protocol)) return std::string(config_.protocol->id) + " has no step \"cas\"";
+    if (step.what != Step::What::read && step.what != Step::What::cas && step.what != storing_step(*config_.protocol)) {
       return "clients of " + std::string(config_.protocol->id) +
              (step.what == Step::What::write ? " use the step \"propose\", not \"write\"" : " use the step \"write\", not \"propose\"");
     }
@@ -140,6 +140,10 @@ std::string HandRun::take(const Step& step) {
     carry(step, recorder);
   else
     carry_out(step, recorder);
+  if (step.crash.sync > 0 && cluster_.runs(step.crash.node)) {
+    recorder.crashed(step.crash.node, "");
+    cluster_.take(Step::What::crash, step.crash.node, recorder);
+  }
   recorder.finish();
   return {};
 }
@@ -173,15 +177,15 @@ void HandRun::carry_out(const Step& step, Recorder& recorder) {
     case Step::What::give_up: return recorder.give_up(step.client);
     case Step::What::write: recorder.tell(request + "to write " + std::to_string(step.value) + key_words(" to ", step, config_)); break;
     case Step::What::propose: recorder.tell(request + "to propose " + std::to_string(step.value)); break;
+    case Step::What::cas:
+      recorder.tell(request + "to write " + std::to_string(step.value) + key_words(" to ", step, config_) + " if it finds " +
+                    (step.expected ? std::to_string(*step.expected) : "no value"));
+      break;
     case Step::What::read: recorder.tell(request + "for the value" + key_words(" of ", step, config_)); break;
     case Step::What::timer: recorder.tell((step.nth == 1 ? "The timer of " : "A later timer of ") + node + " fires"); break;
     case Step::What::isolate: recorder.tell(node + " is disconnected from the manager"); break;
     case Step::What::reconnect: recorder.tell(node + " is reconnected to the manager"); break;
-    case Step::What::crash:
-      recorder.tell(node + " crashes");
-      recorder.crashed(step.node);
-      for (const Session one : clients_.waiting_at(step.node)) recorder.give_up(one);
-      break;
+    case Step::What::crash: recorder.crashed(step.node, ""); break;
     case Step::What::restart:
       recorder.tell(node + " restarts from its disk");
       recorder.started(step.node);

@@ -13,12 +13,15 @@ namespace {
 /// Within a step's millisecond, what a node does comes this much later than what has caused it.
 constexpr Time kReaction = kMillisecond / 2;
 
-std::string answer_words(const Command& command, const Answer& answer) {
+std::string answer_words(const Command& command, const Answer& answer, const Entry& protocol) {
   if (answer.outcome == Outcome::uncertain) return "is told that the outcome is unknown";
   if (answer.outcome != Outcome::ok)
     return answer.redirect == kNobody ? "receives a rejection" : "is rejected and redirected to " + node_name(answer.redirect);
   if (command.operation == Operation::read) return answer.value ? "reads " + value_words(answer.value) : "finds no value";
   if (command.operation == Operation::write) return "is told that its write of " + value_words(command.value) + " is done";
+  if (storing_step(protocol) != Step::What::propose)
+    return "is told that its compare-and-set " +
+           (answer.success ? "succeeded" : "found " + (answer.value ? value_words(answer.value) : "no value"));
   return "is told that " + value_words(answer.success ? command.value : answer.value) + " is decided";
 }
 
@@ -91,7 +94,7 @@ void HandRun::Recorder::replied(Node from, const Reply& reply) {
   const Session client = reply.token.session;
   const std::optional<std::size_t> operation = run_.clients_.waiting(client);
   if (!operation || !run_.clients_.hear(from, reply, now_ + kReaction)) return;
-  tell(client_name(client) + ' ' + answer_words(run_.clients_.operations()[*operation].command, reply.answer));
+  tell(client_name(client) + ' ' + answer_words(run_.clients_.operations()[*operation].command, reply.answer, *run_.config_.protocol));
   completed(client, *operation);
 }
 
@@ -142,9 +145,20 @@ void HandRun::Recorder::check_invariants(Node stepped) {
   if (!broken.empty()) run_.result_.broken = "after step " + std::to_string(run_.steps_.size()) + ": " + broken;
 }
 
-void HandRun::Recorder::crashed(Node node) {
-  trace({.what = TraceEvent::What::stopped, .node = node});
-  run_.result_.schedule.push_back({.kind = Fault::Kind::crash, .at = now_, .until = now_, .nodes = {node}});
+bool HandRun::Recorder::crashes_before_sync(Node node) {
+  const Step::Crash crash = run_.steps_.back().crash;
+  if (node != crash.node || ++syncs_ != crash.sync) return false;
+  crashed(node, syncs_ == 1 ? " before it has persisted anything in this step"
+                            : " after it has persisted only " + std::to_string(syncs_ - 1) + " of this step's records");
+  return true;
+}
+
+void HandRun::Recorder::crashed(Node node, const std::string& when) {
+  const Time delay = run_.steps_.back().crash.sync == 0 ? 0 : kReaction;
+  tell(node_name(node) + " crashes" + when);
+  trace({.at = delay, .what = TraceEvent::What::stopped, .node = node});
+  run_.result_.schedule.push_back({.kind = Fault::Kind::crash, .at = now_ + delay, .until = now_, .nodes = {node}});
+  for (const Session one : run_.clients_.waiting_at(node)) give_up(one);
 }
 
 void HandRun::Recorder::started(Node node) { trace({.what = TraceEvent::What::started, .node = node}); }

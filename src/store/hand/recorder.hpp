@@ -17,6 +17,7 @@ class HandRun::Recorder final : public Cluster::Listener {
   void replied(Node from, const Reply& reply) override;
   void noted(Node node, const Note& note) override;
   void stepped(Node node) override;
+  bool crashes_before_sync(Node node) override;
   std::string* explanation() override { return &story_; }
 
   [[nodiscard]] ClientRequest begin(const Step& step);
@@ -24,7 +25,8 @@ class HandRun::Recorder final : public Cluster::Listener {
   void put_in_flight(Message message);
   void delivered(const Message& message);
   void dropped(const Message& message, const std::string& why);
-  void crashed(Node node);
+  /// `when` continues the sentence "n0 crashes".
+  void crashed(Node node, const std::string& when);
   void started(Node node);
   /// Adds a sentence to the step's story.
   void tell(const std::string& sentence);
@@ -39,6 +41,7 @@ class HandRun::Recorder final : public Cluster::Listener {
   HandRun& run_;
   Time now_;
   std::string story_;
+  std::size_t syncs_ = 0;  ///< of the node that is to crash during the step
 };
 
 /// Describes a message: "prepare (ProposalSN 1.0)".

@@ -10,13 +10,13 @@
 namespace clio::store {
 namespace {
 
-/// A step's first word, and what follows: a client, a node, the node that receives, a value, a key, a message's name, or its place.
-/// The key and the place are optional.
+/// A step's first word, and what follows: a client, a node, the node that receives, an expected value, a value, a key, a message's name, or
+/// its place. The key and the place are optional.
 struct StepForm {
   std::string_view word, parts;
 };
 /// In the order of Step::What.
-constexpr std::array<StepForm, 13> kForms{{{"write", "cnvk"},
+constexpr std::array<StepForm, 14> kForms{{{"write", "cnvk"},
                                            {"propose", "cnv"},
                                            {"read", "cnk"},
                                            {"give-up", "c"},
@@ -28,7 +28,8 @@ constexpr std::array<StepForm, 13> kForms{{{"write", "cnvk"},
                                            {"restart", "n"},
                                            {"isolate", "n"},
                                            {"reconnect", "n"},
-                                           {"wait", ""}}};
+                                           {"wait", ""},
+                                           {"cas", "cnevk"}}};
 
 /// Reads a word such as "n2" or "-7".
 template <class Number>
@@ -41,6 +42,7 @@ bool read_numbered(std::string_view word, std::string_view prefix, Number& numbe
 
 bool read_part(char part, std::string_view word, Step& step) {
   if (part == 'v') return read_numbered(word, "", step.value);
+  if (part == 'e') return word == "null" || read_numbered(word, "", step.expected.emplace());
   if (part == 'k') return read_numbered(word, "k", step.key);
   if (part == 'p') return read_numbered(word, "", step.nth) && step.nth > 0;
   if (part == 'm') {
@@ -56,6 +58,16 @@ bool read_part(char part, std::string_view word, Step& step) {
   return true;
 }
 
+/// Removes an ending such as "crash n0 1" from the words, and returns it.
+Step::Crash take_crash(std::vector<std::string_view>& words) {
+  std::uint16_t node = 0;
+  std::uint8_t sync = 0;
+  if (words.size() < 4 || words[words.size() - 3] != "crash") return {};
+  if (!read_numbered(words[words.size() - 2], "n", node) || !read_numbered(words.back(), "", sync) || sync == 0) return {};
+  words.resize(words.size() - 3);
+  return {node_at(node), sync};
+}
+
 }  // namespace
 
 bool is_message_name(std::string_view word) {
@@ -69,12 +81,13 @@ std::string text_of(const Step& step) {
   for (const char part : form.parts) {
     if (part == 'c') text += " c" + std::to_string(index(step.client));
     if (part == 'n' || part == 't') text += ' ' + node_name(part == 'n' ? step.node : step.to);
+    if (part == 'e') text += ' ' + (step.expected ? std::to_string(*step.expected) : "null");
     if (part == 'v') text += ' ' + std::to_string(step.value);
     if (part == 'k' && step.key > 0) text += " k" + std::to_string(step.key);
     if (part == 'm') text += ' ' + step.message;
     if (part == 'p' && step.nth > 1) text += ' ' + std::to_string(step.nth);
   }
-  return text;
+  return step.crash.sync == 0 ? text : text + " crash " + node_name(step.crash.node) + ' ' + std::to_string(step.crash.sync);
 }
 
 std::optional<Step> step_in(std::string_view text) {
@@ -84,12 +97,13 @@ std::optional<Step> step_in(std::string_view text) {
     words.push_back(text.substr(at, text.find_first_of(kBlanks, at) - at));
   }
   if (words.empty()) return std::nullopt;
+  const Step::Crash crash = take_crash(words);
   const auto* const form =
       std::find_if(kForms.begin(), kForms.end(), [&](const StepForm& one) { return one.word == run::in_table_words(words.front()); });
   if (form == kForms.end()) return std::nullopt;
   const std::size_t given = words.size() - 1, needed = std::min(form->parts.find_first_of("kp"), form->parts.size());
   if (given < needed || given > form->parts.size()) return std::nullopt;
-  Step step{.what = static_cast<Step::What>(form - kForms.begin())};
+  Step step{.what = static_cast<Step::What>(form - kForms.begin()), .crash = crash};
   for (std::size_t i = 0; i < given; ++i) {
     if (!read_part(form->parts[i], words[i + 1], step)) return std::nullopt;
   }

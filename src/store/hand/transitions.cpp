@@ -1,5 +1,7 @@
 #include "src/store/hand/transitions.hpp"
 
+#include <array>
+
 #include "src/store/protocols/fingerprint.hpp"
 #include "src/store/protocols/paxos.hpp"
 
@@ -18,7 +20,7 @@ Value decision_of(const Cluster::Host& host) {
 
 class Transitions::Collector final : public Cluster::Listener {
  public:
-  Collector(Transitions& transitions, Outcome& outcome) : transitions_(transitions), outcome_(outcome) {}
+  Collector(Transitions& transitions, Outcome& outcome, Step::Crash crash) : transitions_(transitions), outcome_(outcome), crash_(crash) {}
 
   void sent(Node from, const Send& message) override {
     const auto [known, fresh] =
@@ -26,12 +28,25 @@ class Transitions::Collector final : public Cluster::Listener {
     if (fresh) transitions_.messages_.push_back({from, message.to, message.bytes, only_affects_timers(transitions_.entry_, message.bytes)});
     if (fresh) transitions_.content_bytes_ += 2 * known->first.size();
     outcome_.sent.push_back(known->second);
+    has_acted_ = true;
   }
-  void replied(Node from, const Reply& reply) override { outcome_.replies.emplace_back(from, reply); }
+  void replied(Node from, const Reply& reply) override {
+    outcome_.replies.emplace_back(from, reply);
+    has_acted_ = true;
+  }
+  bool crashes_before_sync(Node node) override {
+    if (index(node) >= transitions_.cluster_.replicas() || syncs_.at(index(node)) == UINT8_MAX) return false;
+    const Step::Crash here{node, ++syncs_.at(index(node))};
+    if (std::exchange(has_acted_, true) && crash_.sync == 0) outcome_.crashes.push_back(here);
+    return here == crash_;
+  }
 
  private:
   Transitions& transitions_;
   Outcome& outcome_;
+  Step::Crash crash_;
+  std::array<std::uint8_t, kHandNodesMax> syncs_{};
+  bool has_acted_ = false;
 };
 
 Transitions::Transitions(const Entry& entry, const Options& options) : entry_(entry), cluster_(entry, options) {
@@ -59,7 +74,8 @@ const Cluster& Transitions::cluster(Hosts hosts) {
 
 const Transitions::Outcome& Transitions::outcome(Hosts hosts, Move move) {
   // Without a manager, a step touches one host.
-  key_.assign({static_cast<std::uint32_t>(move.what), move.node, move.item});
+  key_.assign({static_cast<std::uint32_t>(move.what), move.node, move.item,
+               static_cast<std::uint32_t>(index(move.crash.node) << 8 | move.crash.sync)});
   if (entry_.managed)
     key_.insert(key_.end(), hosts.begin(), hosts.end());
   else
@@ -72,12 +88,13 @@ const Transitions::Outcome& Transitions::outcome(Hosts hosts, Move move) {
 Transitions::Outcome Transitions::work_out(Hosts hosts, Move move) {
   static_cast<void>(cluster(hosts));
   Outcome outcome;
-  Collector collector(*this, outcome);
+  Collector collector(*this, outcome, move.crash);
   const Node node = node_at(move.node);
   switch (move.what) {
     case Step::What::deliver: cluster_.hand(node, Received{messages_[move.item].from, messages_[move.item].bytes}, collector); break;
     case Step::What::write:
     case Step::What::propose:
+    case Step::What::cas:
     case Step::What::read: cluster_.hand(node, requests_[move.item], collector); break;
     default: cluster_.take(move.what, node, collector, move.item + 1);
   }

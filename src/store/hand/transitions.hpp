@@ -32,6 +32,7 @@ class Transitions {
     Step::What what = Step::What::wait;
     std::uint8_t node = 0;
     std::uint32_t item = 0;
+    Step::Crash crash = {Node{}, 0};
   };
   struct Outcome {
     std::uint32_t number = 0;
@@ -39,6 +40,9 @@ class Transitions {
     bool only_clocks = true;                              ///< true if only the hosts' clocks changed
     std::vector<std::uint32_t> sent;
     std::vector<std::pair<Node, Reply>> replies;
+    /// The crashes during this move that differ from a crash before or after it: the node has sent or stored something, and has more to
+    /// store.
+    std::vector<Step::Crash> crashes;
     Value decided;  ///< the value that consensus has decided, if one of the changed nodes knows it
   };
 

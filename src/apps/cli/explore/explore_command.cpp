@@ -92,9 +92,10 @@ std::vector<store::Access> accesses_in(std::string_view letters, const store::En
   const store::Operation write = decides_once(protocol) ? store::Operation::cas : store::Operation::write;
   std::vector<store::Access> accesses;
   while (!letters.empty()) {
-    if (letters.find_first_of("WRwr") != 0) return {};
+    if (letters.find_first_of(store::takes_cas(protocol) ? "WRCwrc" : "WRwr") != 0) return {};
     store::Access& access = accesses.emplace_back();
     access.operation = letters.find_first_of("Rr") == 0 ? store::Operation::read : write;
+    if (letters.find_first_of("Cc") == 0) access.operation = store::Operation::cas;
     letters.remove_prefix(1);
     if (letters.find_first_of("0123456789") != 0) continue;
     access.key = static_cast<store::Key>(letters.front() - '0');
@@ -110,7 +111,9 @@ std::vector<std::vector<store::Access>> operations_of_clients(const std::string&
   std::size_t count = 0;
   for (const std::string& letters : split_at_commas(text)) {
     const std::vector<store::Access>& accesses = clients.emplace_back(accesses_in(letters, protocol));
-    if (accesses.empty()) refuse("the letters W and R for each client, with commas between clients, such as W,RR");
+    if (accesses.empty())
+      refuse(std::string(store::takes_cas(protocol) ? "the letters W, R and C" : "the letters W and R") +
+             " for each client, with commas between clients, such as W,RR");
     for (const store::Access access : accesses) {
       if (access.key >= keys) refuse("no key above " + std::to_string(keys - 1) + " for " + std::string(protocol.id));
     }
@@ -164,11 +167,11 @@ class ExploreCommand final : public Command {
   }
 
   ExitStatus run(Console& console) override {
-    const ExploreRequest request = asked();
+    ExploreRequest request = asked();
     if (json_ && out_ == "-") throw UsageError("--json and -o both write to standard output; the JSON already contains the scenario");
     Outputs outputs(console, {});
     OutputFile* const out = out_.empty() ? nullptr : &outputs.open({"-o", out_, Derived::scenario});
-    const Explored explored = search(request, console);
+    const Explored explored = search_all(request, console);
     const bool writes = out != nullptr && explored.failure;
     if (writes) {
       out->stream() << scenario_json(explored.failure->scenario);
@@ -210,7 +213,7 @@ class ExploreCommand final : public Command {
     CLI::Option* operations =
         command_
             .add_option("--operations", operations_,
-                        "The operations of each client, where W is a write or proposal and R is a read. Separate "
+                        "The operations of each client, where W is a write or proposal, R is a read and C is a compare-and-set. Separate "
                         "clients with commas: W,RR means that one client writes and another reads twice. With two keys, "
                         "a digit after the letter selects key 0 or 1")
             ->type_name("LIST")
@@ -229,7 +232,7 @@ class ExploreCommand final : public Command {
           ->capture_default_str()
           ->group(kBounds);
     };
-    add("--crashes", bounds_.crashes, 0, 9, "Maximum number of crashes; a crashed node may restart or stay down");
+    add("--crashes", bounds_.crashes, 0, 9, "Maximum number of crashes, also within a step; a crashed node may restart or stay down");
     add("--timeouts", bounds_.timeouts, 0, 9, "Maximum number of timeouts in a schedule. A timeout that changes nothing is not counted");
     command_.get_option("--timeouts")->default_str(explored_default(&store::ByHand::timeouts));
     add("--waits", bounds_.waits, 0, 9,
@@ -279,13 +282,29 @@ class ExploreCommand final : public Command {
     return request;
   }
 
-  [[nodiscard]] Explored search(const ExploreRequest& request, Console& console) const {
+  /// Unless the user chose the operations, a script's compare-and-set then races with another one, and with a write. `request` becomes that
+  /// of the last search.
+  [[nodiscard]] Explored search_all(ExploreRequest& request, Console& console) const {
     const StopOnSignal stop;
     ProgressLine progress(console, 1);
     Limits limits = limits_.limits();
     limits.interrupted = &StopOnSignal::asked();
     limits.progress = progress.engine();
-    return explore_schedules(request, limits);
+    Explored explored = explore_schedules(request, limits);
+    const store::Entry& protocol = *request.config.protocol;
+    std::string operations(protocol.by_hand.value_or(store::ByHand()).operations);
+    if (protocol.script == nullptr || !protocol.cas || command_.count("--operations") > 0 ||
+        operations.find_first_of("Cc") != std::string::npos)
+      return explored;
+    for (const char* next : {"CR,C", "CR,W"}) {
+      if (explored.answer() != Answer::satisfied) break;
+      request.passed.push_back(std::exchange(operations, next));
+      request.bounds.clients = operations_of_clients(next, protocol);
+      request.config.workload.sessions = request.bounds.clients.size();
+      if (limits.time) *limits.time -= std::min(explored.spent, *limits.time);
+      explored = explore_schedules(request, limits);
+    }
+    return explored;
   }
 
   CLI::App& command_;

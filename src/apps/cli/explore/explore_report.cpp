@@ -33,8 +33,8 @@ std::string explored_clients(const ExploreRequest& request) {
   const auto verb = [&](store::Access one) {
     const bool reads = one.operation == store::Operation::read;
     std::string words = reads ? "reads" : writes + std::to_string(++value);
-    if (request.config.workload.keys == 1) return words;
-    return words + (reads ? " k" : " to k") + std::to_string(one.key);
+    if (request.config.workload.keys > 1) words += (reads ? " k" : " to k") + std::to_string(one.key);
+    return compares(one, *request.config.protocol) ? words + " with a compare-and-set" : words;
   };
   for (const std::vector<store::Access>& operations : request.bounds.clients) {
     clients.push_back("c" + std::to_string(clients.size()) + " " + joined(operations, ", then ", verb));
@@ -51,9 +51,10 @@ std::string explored_bounds(const ExploreRequest& request) {
     parts.push_back(counted(bounds.isolations, "disconnection") + " from the manager");
   }
   parts.push_back(counted(bounds.steps, "step"));
-  return "at most " + listed(parts) + "." + (bounds.crashes > 0 ? " A crashed node may restart or stay down." : "") +
+  return "at most " + listed(parts) + "." +
+         (bounds.crashes > 0 ? " A node may crash between two effects of a step, and may restart or stay down." : "") +
          " Messages may be delayed, lost or duplicated any number of times." +
-         (request.config.protocol->script != nullptr ? " Timers fire in any order. No node crashes within a handler." : "") +
+         (request.config.protocol->script != nullptr ? " Timers fire in any order." : "") +
          (request.config.protocol->managed ? " Heartbeats arrive immediately, unless the node is disconnected." : "");
 }
 
@@ -64,6 +65,11 @@ std::string explored_without_failure(const ExploreRequest& request, const store:
   if (decides_once(protocol)) checked.emplace_back("at most one value is decided");
   if (!store::may_wait_for_one_node(protocol)) checked.emplace_back("no client appears to be stuck while a majority is running");
   std::string text = explore_paragraph("Checked in every state: " + listed(checked) + ".");
+  const auto sends_cas = [&](const std::vector<store::Access>& client) {
+    return std::ranges::any_of(client, [&](store::Access one) { return compares(one, protocol); });
+  };
+  if (protocol.script != nullptr && protocol.cas && std::ranges::none_of(request.bounds.clients, sends_cas))
+    text += explore_paragraph("No compare-and-set was sent; add the letter C to --operations, or omit that option.");
   if (search.cut_by_steps)
     text += explore_paragraph("Schedules of more than " + counted(request.bounds.steps, "step") + " were not tried; raise --steps.");
   if (const store::Mutant* mutant = enabled_mutant(request.config); mutant != nullptr && mutant->breaks == kEventual.id) {
@@ -96,7 +102,7 @@ nlohmann::ordered_json explored_bounds_json(const ExploreRequest& request) {
   const store::Bounds& bounds = request.bounds;
   nlohmann::ordered_json json;
   const auto letters = [&](store::Access one) {
-    const std::string letter = one.operation == store::Operation::read ? "R" : "W";
+    const std::string letter = one.operation == store::Operation::read ? "R" : compares(one, *request.config.protocol) ? "C" : "W";
     return request.config.workload.keys == 1 ? letter : letter + std::to_string(one.key);
   };
   for (const std::vector<store::Access>& operations : bounds.clients) json["operations"].push_back(joined(operations, "", letters));
@@ -140,6 +146,8 @@ std::string exploration_text(const ExploreRequest& request, const Explored& expl
                                                                   : "They may write at any node, but each reads at only one.";
   const char* const nodes = store::clients_stay(request.config) ? staying : "They may contact any node.";
   text += '\n' + explore_paragraph("Clients: " + explored_clients(request) + ". " + nodes);
+  if (!request.passed.empty())
+    text += explore_paragraph("Also searched, without a failure: --operations " + joined(request.passed, " and ") + ".");
   text += explore_paragraph("Bounds: " + explored_bounds(request));
   text += explore_paragraph("Searched: " + counted(search.states, "state") + " and " + counted(search.histories, "history") + " in " +
                             duration_text(explored.spent) + ".");
@@ -157,6 +165,7 @@ std::string exploration_json(const ExploreRequest& request, const Explored& expl
   for (const auto& [name, value] : settings_by_hand(request.config)) json["settings"][name] = value;
   for (const Model* model : request.models) json["models"].push_back(model->id);
   json["bounds"] = explored_bounds_json(request);
+  if (!request.passed.empty()) json["also_passed"] = request.passed;
   json["states"] = search.states;
   json["transitions"] = search.transitions;
   json["histories"] = search.histories;

@@ -5,7 +5,6 @@
 #include "src/apps/cli/explore/explored.hpp"
 
 #include <algorithm>
-#include <set>
 #include <stdexcept>
 
 #include "checker/check.hpp"
@@ -34,13 +33,14 @@ std::string failure_shown(SearchEnd end, const FailingSchedule& replay) {
   return {};
 }
 
-/// A script that never responds satisfies every model. Empty if each kind of operation has succeeded in some schedule.
-std::string never_answered(const store::Bounds& bounds, const std::set<store::Operation>& answered) {
-  for (const std::vector<store::Access>& client : bounds.clients) {
-    for (const store::Access& one : client) {
-      if (answered.contains(one.operation)) continue;
-      return "no " + std::string(name_of(one.operation)) + " succeeds in any schedule; call reply(), or raise --timeouts or --steps";
-    }
+/// A protocol that never responds satisfies every model. Empty if each operation has succeeded in some schedule.
+std::string never_answered(const store::Bounds& bounds, const store::Exploration& search) {
+  for (std::size_t i = 0; i < bounds.clients.size(); ++i) {
+    const auto place = static_cast<std::size_t>(std::ranges::find(search.succeeded[i], false) - search.succeeded[i].begin());
+    if (place == bounds.clients[i].size()) continue;
+    return "operation " + std::to_string(place + 1) + " of c" + std::to_string(i) + ", a " +
+           std::string(name_of(bounds.clients[i][place].operation)) +
+           ", succeeds in no schedule; make sure that some node replies to it, or raise --timeouts or --steps";
   }
   return {};
 }
@@ -97,11 +97,7 @@ Explored explore_schedules(const ExploreRequest& request, const Limits& limits) 
   const auto start = std::chrono::steady_clock::now();
   Explored explored;
   const Header header = header_by_hand(request.config);
-  std::set<store::Operation> answered;
   const auto acceptable = [&](const store::RunResult& run) {
-    for (const store::Recorded& one : run.operations) {
-      if (one.status == store::Completed::Status::ok) answered.insert(one.command.operation);
-    }
     const std::vector<Verdict> verdicts = check(history_of(run, request.config, header), request.models, {.explain = false});
     if (first_with_answer(verdicts, Answer::violated) != nullptr) return false;
     const Verdict* open = first_with_answer(verdicts, Answer::unknown);
@@ -130,8 +126,8 @@ Explored explore_schedules(const ExploreRequest& request, const Limits& limits) 
     explored.reason = budget.reason();
   } else if (explored.search.end != SearchEnd::confirmed) {
     explored.failure = replay_failure(request, explored.search);
-  } else if (request.config.protocol->script != nullptr) {
-    explored.reason = never_answered(bounds, answered);
+  } else {
+    explored.reason = never_answered(bounds, explored.search);
     if (!explored.reason.empty()) explored.search.end = SearchEnd::stopped;
   }
   explored.spent = std::chrono::steady_clock::now() - start;

@@ -18,10 +18,16 @@ struct ExploreRequest {
   store::RunConfig config;
   store::Bounds bounds;
   std::vector<const Model*> models;
+  std::vector<std::string> passed = {};  ///< the --operations of the command's earlier searches, none of which failed
 };
 
 /// True if the protocol is for consensus: its clients propose values, and one value is decided. In other protocols, clients write values.
 [[nodiscard]] inline bool decides_once(const store::Entry& protocol) { return store::storing_step(protocol) == store::Step::What::propose; }
+
+/// True if the operation is a compare-and-set, and not a proposal.
+[[nodiscard]] inline bool compares(store::Access access, const store::Entry& protocol) {
+  return access.operation == store::Operation::cas && !decides_once(protocol);
+}
 
 /// Returns the deliberate bug that the configuration enables, or null if it enables none.
 [[nodiscard]] const store::Mutant* enabled_mutant(const store::RunConfig& config);
