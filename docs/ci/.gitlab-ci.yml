@@ -4,7 +4,9 @@ gate:
   cache: {key: clio-1, paths: [clio.deb, clio.tar.gz], when: always}  # change the key to get a newer Clio
   script:
     - clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
-    - clio/with-server.sh clio gate clio/gate.json
+    - apt-get update && apt-get install --yes git  # and anything else that your build needs
+    # Runs clio gate --base. The first variable is the target commit in a merged results pipeline. It is empty if the pipeline tests the branch itself.
+    - clio/against-base.sh "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"
   artifacts:
     when: always
     paths: [clio-gate/, server-*.log]

@@ -39,6 +39,30 @@ class Gate:
             self.assert_kept("gate/clio-gate/latest/result.json")
 
 
+class ComparedGate(Gate):
+    servers = 2
+
+    def changed(self, before, now):
+        """Runs the template on a change of the gate's file. None stands for a missing file."""
+        project = Project(self.folder)
+        file = project.repository / "clio/gate.json"
+        text = file.read_text()
+        for model in before, now:
+            file.write_text(text.replace("linearizable", model)) if model else file.unlink()
+            project.commit()
+        return getattr(services, self.service)(project, TEMPLATES / self.template), project.output
+
+    def test_a_weaker_promise_than_the_base_has_fails(self):
+        status, output = self.changed("linearizable", "sequential")
+        self.assertEqual(status, 1, output)
+        self.assertIn("no longer has to satisfy linearizable", output)
+
+    def test_the_change_that_adds_the_gate_passes_and_says_that_it_has_no_base(self):
+        status, output = self.changed(None, "linearizable")
+        self.assertEqual(status, 0, output)
+        self.assertIn("nothing is compared", output)
+
+
 class ShardedGate(Gate):
     servers = SHARDS
 
@@ -51,7 +75,7 @@ class ShardedGate(Gate):
 
 
 @needs_yaml
-class GitHubTest(Gate, InFolder):
+class GitHubTest(ComparedGate, InFolder):
     service, template = "github", ".github/workflows/gate.yml"
 
     def test_a_correct_server_passes(self):
@@ -67,7 +91,7 @@ class GitHubTest(Gate, InFolder):
 
 
 @needs_yaml
-class GitLabTest(Gate, InFolder):
+class GitLabTest(ComparedGate, InFolder):
     service, template = "gitlab", ".gitlab-ci.yml"
 
 

@@ -64,13 +64,20 @@ class Project:
             if [ "$(wc -l <'{folder}/starts')" = {broken_start} ]; then echo 'no space left'; exit 1; fi
             exec python3 '{EXAMPLES}/http_server.py' "$2" {lag}""")
 
+        self.commit()
+        self.commit()
+
         write_script(folder / "source/scripts/install-dependencies.sh", "mkdir build")
-        write_script(folder / "bin/git", f"""for target; do :; done; cp -r '{folder}/source/.' "$target" """)
+        write_script(folder / "bin/git", f"""[ "$1" = clone ] || exec {shutil.which("git")} "$@"; for target; do :; done; cp -r '{folder}/source/.' "$target" """)
         write_script(folder / "bin/cmake", "")
         write_script(folder / "bin/cpack", f"echo >>'{folder}/builds'; echo package >clio_0_all.deb")
         write_script(folder / "bin/sudo", 'exec "$@"')
         write_script(folder / "bin/apt-get", f"""case $* in *./clio.deb*) test -f clio.deb; ln -sf '{CLIO}' "$PREFIX/bin/clio" ;; esac""")
         (folder / "bin/python3").symlink_to(sys.executable)
+
+    def commit(self):
+        """The commit before becomes the base of the change."""
+        run("sh", "-ec", "git init -q; git add -A; git -c user.name=a -c user.email=a@example.org commit -q --allow-empty -m change", cwd=self.repository, check=True)
 
     def count(self, name):
         """Of "builds" of Clio, or of "starts" of the server."""
@@ -149,7 +156,7 @@ def github(project, path):
         for shard in description.get("strategy", {}).get("matrix", {}).get("shard", [0])[:SHARDS]:
             values = {"matrix.shard": shard, "strategy.job-total": SHARDS, "steps.cache.outputs.cache-primary-key": "key"}
             steps = json.loads(re.sub(r"\$\{\{ (.*?) \}\}", lambda found: str(values[found[1]]), json.dumps(description["steps"])))
-            job = project.new_job(**workflow["env"])
+            job = project.new_job(GITHUB_BASE_REF="main", **workflow["env"])
             for step in steps:
                 if runs_after_failure[step.get("if")] or job.status == 0:
                     github_step(job, step, project.folder)
@@ -172,7 +179,7 @@ def gitlab(project, path):
         script = default.get("before_script", []) + (script if isinstance(script, list) else [script])
         cached, kept = description.get("cache", {}).get("paths", []), description["artifacts"]
         for index in range(1, min(description.get("parallel", 1), SHARDS) + 1):
-            job = project.new_job(CI_NODE_INDEX=str(index), CI_NODE_TOTAL=str(SHARDS)).check_out()
+            job = project.new_job(CI_NODE_INDEX=str(index), CI_NODE_TOTAL=str(SHARDS), CI_MERGE_REQUEST_DIFF_BASE_SHA="HEAD^1").check_out()
             copy_files(cached, cache, job.checkout, follow_links=False)
             for folder in earlier:
                 shutil.copytree(folder, job.checkout, symlinks=True, dirs_exist_ok=True)

@@ -8,6 +8,7 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
+        with: {fetch-depth: 2}  # fetch the pull request's merge commit and its parents
       - uses: actions/cache/restore@v6
         id: cache
         with: {path: "clio.deb\nclio.tar.gz", key: clio-1}  # change the key to get a newer Clio
@@ -15,7 +16,7 @@ jobs:
       - uses: actions/cache/save@v6
         if: steps.cache.outputs.cache-hit != 'true'
         with: {path: "clio.deb\nclio.tar.gz", key: '${{ steps.cache.outputs.cache-primary-key }}'}
-      - run: clio/with-server.sh clio gate clio/gate.json
+      - run: clio/against-base.sh ${GITHUB_BASE_REF:+HEAD^1}  # in a pull request, runs clio gate --base
       - run: cat clio-gate/latest/summary.md >>"$GITHUB_STEP_SUMMARY"
         if: always()
       - uses: github/codeql-action/upload-sarif@v4
