@@ -16,6 +16,7 @@
 #include <list>
 #include <memory>
 #include <mutex>
+#include <ranges>
 
 #include "base/files/temporary.hpp"
 #include "checker/support/ordered_work.hpp"
@@ -65,6 +66,7 @@ class Gate {
     if (evidence_.folder().is_absolute()) result_.project = std::filesystem::current_path().string();
     result_.seeds = config.seeds;
     result_.warnings = config.warnings;
+    result_.untested = config.untested;
     tell();
     in_order<CaseResult>(
         config.cases.size(), options.jobs, [&](std::size_t i) { return prepared(config.cases[i], first_seed); },
@@ -150,7 +152,8 @@ class Gate {
     finish();
     evidence_.write("result.json", result_json(result_));  // making runs small can take a while, and may be cut short
     look_into();
-    finish();
+    finish(std::bind_front(&Gate::save_regressed, this));
+    for (const auto& [key, folder] : unneeded_) evidence_.remove(folder);
     evidence_.write("result.json", result_json(result_));
     evidence_.write("junit.xml", junit_report(result_));
     evidence_.write("results.sarif", sarif_report(result_, repository_root(result_.configuration)));
@@ -159,10 +162,10 @@ class Gate {
     return std::move(result_);
   }
 
-  void finish() {
+  void finish(const SaveRun& save = {}) {
     for (CaseResult& known : result_.cases) known.complaints = complaints_of(known);
     result_.elapsed_ms = static_cast<std::uint64_t>(std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - start_).count()) + elapsed_elsewhere_;
-    if (options_.base != nullptr) compare_to_base(result_, *options_.base);
+    if (options_.base != nullptr) compare_to_base(result_, *options_.base, {}, save);
   }
   [[nodiscard]] int signal() const { return options_.stop == nullptr ? 0 : options_.stop->load(); }
   /// The time counts from the first call after the signal.
@@ -296,7 +299,7 @@ class Gate {
     note_strength(made.which, run);
     known.latency.add(made.latency);
     if ((known.is().validates || !one.canary) && known.figures.size() < kRunFiguresMax)
-      known.figures.push_back({run.seed, run.operations, run.ok, run.messages, usual_percentiles(made.latency), run.stable, run.anomalous});
+      known.figures.push_back({run.seed, run.operations, run.ok, run.messages, usual_percentiles(made.latency), run.stable, run.anomalous, microseconds_of(run.staleness)});
 
     const bool catches = one.canary && everything_caught(known);
     if (catches) caught_[made.which].store(true);
@@ -312,6 +315,7 @@ class Gate {
     const bool is_new_bug = !new_bug.empty();
     const bool is_new_known = std::ranges::count(known.known, run.seed, &KnownRuns::first_seed) > 0;
     const std::optional<Sighting> sighting = is_new_bug ? std::optional(Sighting{known.name, run.seed, run.grade == Grade::violated || new_bug != run.bug ? new_bug : run.what}) : std::nullopt;
+    const bool may_be_named = remember_for_base(made);
     if (catches || is_new_bug || (shard_ != nullptr && one.canary && catches_more(known, run)) || (failing && kept_[made.which][run.grade] < config_.keep_failing)) {
       if (failing && !catches) ++kept_[made.which][run.grade];
       keep(catches ? "caught" : "failing", made, true);
@@ -321,11 +325,38 @@ class Gate {
     } else if (run.grade == Grade::passed && !one.canary && sampled_[made.which] < config_.keep_sampled) {
       ++sampled_[made.which];
       keep("sampled", made, false);
+    } else if (may_be_named && !one.runs->traits().repeats) {
+      unneeded_[{made.which, run.seed}] = made.folder;
     } else if (!made.folder.empty()) {
       evidence_.remove(made.folder);
     }
     bugs_ += is_new_bug ? 1 : 0;
     tell(sighting);
+  }
+
+  /// Remembers a run that the comparison with the base may name, without its history. Returns whether it is such a run.
+  bool remember_for_base(const Made& made) {
+    const CaseResult& known = result_.cases[made.which];
+    const bool is_first_violation = std::ranges::contains(known.first_violated | std::views::values, made.run.seed);
+    const bool can_be_saved = config_.cases[made.which].runs->traits().repeats || !made.folder.empty() || !made.elsewhere.empty();
+    if (options_.base == nullptr || known.canary || !can_be_saved || (known.runs > kRunFiguresMax && !is_first_violation)) return false;
+    compared_.emplace(RunKey{made.which, made.run.seed}, made).first->second.run.history.reset();
+    return true;
+  }
+
+  /// A reproducible run is made again. Any other run still has its folder.
+  std::string save_regressed(const CaseResult& known, const ShownBy& shown) {
+    const RunKey key{static_cast<std::size_t>(&known - result_.cases.data()), shown.seed};
+    const auto compared = compared_.find(key);
+    const bool is_saved = saved_.contains(key);
+    if (compared == compared_.end() || (is_saved && shown.model == nullptr)) return is_saved ? saved_.at(key) : "";
+    Made made = std::move(compared_.extract(compared).mapped());
+    const run::Subject& subject = *config_.cases[made.which].runs;
+    if (subject.traits().repeats) made.folder.clear(), made.elsewhere.clear();
+    if (!made.folder.empty()) made.run.history = subject.stored(evidence_.folder() / made.folder / subject.traits().files.history, subject.reading()).history;
+    unneeded_.erase(key);
+    keep("regressed", made, false, shown.model);
+    return saved_.at(key);
   }
 
   /// The identity for which the run is kept: that of its bug, or of a further symptom, if no earlier run was kept for it. Else empty.
@@ -424,12 +455,13 @@ class Gate {
     made.run.history = std::move(record.history), made.run.findings = std::move(record.findings);
   }
 
-  void keep(std::string_view kind, Made& made, bool look_into) {
+  void keep(std::string_view kind, Made& made, bool look_into, const Model* violated = nullptr) {
     if (shard_ != nullptr) return;  // a real run's folder stays; others can be had again
     const Case& one = config_.cases[made.which];
     if (!made.elsewhere.empty()) fetch(made, one);
     KeptRun kept{.one = one, .config = config_, .evidence = evidence_, .run = std::move(made.run), .folder = made.folder};
     if (kept.folder.empty()) kept.folder = evidence_.run_folder(kind, one, kept.run.seed);
+    saved_[{made.which, kept.run.seed}] = kept.folder;
     kept.site = site_for(one, kept.run.seed, kept.folder);
     kept.watch = std::bind_front(&Gate::tell_shrinking, this);
     if (const auto first = shown_[made.which].find(kept.run.bug); first != shown_[made.which].end() && first->second != kept.run.seed) kept.shrunk_under = first->second;
@@ -445,7 +477,7 @@ class Gate {
       if (which == made.which && caught_[which].load()) earlier.shrunk_under = kept.run.seed;
     }
     if (look_into) open_.emplace_back(made.which, std::move(kept));
-    else write_account(kept);
+    else write_account(kept, violated);
   }
 
   void drop_quiet_runs(std::size_t which) {
@@ -455,7 +487,7 @@ class Gate {
       const auto shows = [&](const Model* model) { return contains(run.violated, model); };
       const bool catches = one.canary && std::any_of(one.expect.caught.begin(), one.expect.caught.end(), shows);
       const bool drops = kept.first == which && run.is_quiet() && !catches;
-      if (drops) evidence_.remove(kept.second.folder);
+      if (drops) evidence_.remove(kept.second.folder), saved_.erase({which, run.seed});
       return drops;
     });
   }
@@ -494,6 +526,10 @@ class Gate {
   std::list<std::pair<std::size_t, KeptRun>> open_;  ///< the runs to look into, with their cases
   std::vector<std::unique_ptr<run::KeptSnapshots>> starts_;  ///< by case, while the runs are made
   std::vector<std::map<std::string, std::uint64_t>> shown_ = decltype(shown_)(config_.cases.size());  ///< by identity: the seed that is kept for it
+  using RunKey = std::pair<std::size_t, std::uint64_t>;  ///< a case and a seed
+  std::map<RunKey, Made> compared_;                      ///< see remember_for_base()
+  std::map<RunKey, std::string> saved_;                  ///< the folders of the kept runs
+  std::map<RunKey, std::string> unneeded_;               ///< folders that are removed unless a regression names them
   KnownAdvice advice_;
   UsualLines usual_;
   Standing standing_;  ///< as it was last told; `telling_` guards it

@@ -487,13 +487,13 @@ std::optional<run::Finding> finding_of(const Case& one, const Run& run) {
 }
 
 run::ShrinkOptions shrink_options(const Case& one, const Config& config, const run::Site& site) {
-  return {.site = site, .limit = one.limits.shrink, .check = check_options(one, config, true)};
+  return {.site = site, .limit = one.limits.shrink, .check = check_options(one, config, true), .are_runs_cheap = one.runs->traits().in_memory};
 }
 
 std::uint64_t runs_for_shrinking(const KeptRun& kept) {
-  constexpr std::uint64_t kRuns = 300;
-  if (!kept.one.limits.shrinks_briefly || kept.one.runs->traits().in_memory) return 0;  // a run in memory takes milliseconds
-  return kRuns;
+  constexpr std::uint64_t kRuns = 300, kOperationsInMemory = 500'000;
+  if (!kept.one.limits.shrinks_briefly) return 0;
+  return kept.one.runs->traits().in_memory ? std::max(kRuns, kOperationsInMemory / (kept.run.operations + 1)) : kRuns;
 }
 
 CheckOptions options_to_explain(const KeptRun& kept) {
@@ -514,8 +514,8 @@ void make_again(KeptRun& kept) try {
   throw UnwritableEvidence(error.what());
 }
 
-void write_account(const KeptRun& kept) {
-  write_script_and_verdicts(kept, nullptr);
+void write_account(const KeptRun& kept, const Model* violated) {
+  write_script_and_verdicts(kept, violated);
   write_page(kept);
 }
 

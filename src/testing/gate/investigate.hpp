@@ -55,7 +55,8 @@ void make_again(KeptRun& kept);
 void explain_failure(const History& history, const Counterexample& counterexample, Failure& failure);
 
 /// Writes what a run that is not looked into has beside its history: result.json, repro.sh and report.html.
-void write_account(const KeptRun& kept);
+/// The replay checks `violated`, if that is not null.
+void write_account(const KeptRun& kept, const Model* violated = nullptr);
 
 /// What a run fails by, or nothing.
 [[nodiscard]] std::optional<run::Finding> finding_of(const Case& one, const Run& run);

@@ -81,10 +81,10 @@ struct Expectation {
 };
 
 struct TestLimits {
-  std::chrono::milliseconds timeout{10'000};  ///< the time limit for checking one run's models
-  std::size_t memory_mib = 2048;              ///< the memory limit for checking one run's models
-  std::chrono::milliseconds run{120'000};     ///< the time limit for a run in a separate process
-  std::chrono::milliseconds shrink{30'000};   ///< the time limit for shrinking one bug and for all other runs that investigate it
+  std::chrono::milliseconds timeout{10'000};    ///< the time limit for checking one run's models
+  std::size_t memory_mib = 2048;                ///< the memory limit for checking one run's models
+  std::chrono::milliseconds run{120'000};       ///< the time limit for a run in a separate process
+  std::chrono::milliseconds shrink{1'200'000};  ///< the time limit for shrinking one bug and for all other runs that investigate it
   /// If true, shrinking has a budget of simulated work, and `shrink` is only a safeguard. It is false if the user sets `shrink`.
   bool shrinks_briefly = true;
 };

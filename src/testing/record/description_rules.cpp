@@ -25,7 +25,7 @@ constexpr TestMember kTestMembers[] = {
     {"seeds_per_start", kStartedServers, kStartedServers},
     {"calibration", kStartedServers, kStartedServers},
     {"available", kRunByClio, kProtocol | kOwnServers, "for Maelstrom, use its --availability option"},
-    {"invariants", kRunByClio, kStartedServers},
+    {"invariants", kRunByClio, kRunByClio},
     {"format", kWithClients | kCommand, kWithClients | kCommand},
     {"version_order", kWithClients | kCommand | kProtocol, kWithClients | kCommand | kProtocol},
     {"columns", kCommand, kCommand, "runs with a client are always recorded in Clio's own format"},

@@ -243,8 +243,8 @@ bool prevents_pass(const Warning& warning, const Coverage& coverage, std::span<c
   if (warning.code == "no-fault-met") return std::ranges::all_of(coverage.faults, never_came);
   if (warning.code == "no-thread-held") return std::ranges::all_of(coverage.sites, has_no_site);
   if (warning.code == "replica-unconfirmed") return std::ranges::count(keeps, &kEventual) > 0;
-  static const std::set<std::string> kCodes{"command-failed", "logs-unheard",    "no-overlap", "rule-forgot",
-                                            "rule-long-line", "rule-unreadable", "sdk-unheard"};
+  static const std::set<std::string> kCodes{"command-failed", "invariant-not-called", "logs-unheard",    "no-overlap",
+                                            "rule-forgot",    "rule-long-line",       "rule-unreadable", "sdk-unheard"};
   return kCodes.contains(warning.code);
 }
 

@@ -47,11 +47,13 @@ struct ShrinkStanding {
 struct ShrinkOptions {
   Site site;  ///< where the attempts run, each in its own directory; shrinking ends as soon as site.stopped() is true
   std::chrono::milliseconds limit = std::chrono::hours(1);  ///< the time limit for all attempts together; it also stops a running attempt
-  /// Limits the total work of all attempts, measured in runs of the original size; a shorter run counts as a fraction. Once at most ten
-  /// operations remain, 7 % of the limit is left. 0 means no limit. With a limit, shrinking also ends when it stops making progress.
+  /// Limits the total work of all attempts, measured in runs of the original size; a shorter run counts as a fraction. 0 means no limit.
   std::uint64_t runs_max = 0;
   CheckOptions check = {};
   std::function<void(const ShrinkStanding&)> watch = {};  ///< called before each attempt
+  /// Unless runs are cheap, shrinking with `runs_max` also ends when it stops making progress, and only 7 % of that limit is left once at
+  /// most ten operations remain.
+  bool are_runs_cheap = false;
 };
 
 /// Shrinks a failing run: removes operations and faults as long as the run still fails in the same way, and determines which of the

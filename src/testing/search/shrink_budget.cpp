@@ -63,7 +63,7 @@ bool ShrinkBudget::is_small() const { return calls_ <= kSmallCalls; }
 bool ShrinkBudget::is_used_up() const {
   const bool is_stuck =
       tried_ - tried_at_progress_ >= std::clamp(2 * size_at_progress_, kPatienceMin, is_small() ? kPatienceWhenSmall : kPatienceMax);
-  return options_.site.stopped() || share_used() >= share_ || (counts_runs_ && is_stuck);
+  return options_.site.stopped() || share_used() >= share_ || (counts_runs_ && !options_.are_runs_cheap && is_stuck);
 }
 
 double ShrinkBudget::share_of_time() const {
@@ -72,7 +72,7 @@ double ShrinkBudget::share_of_time() const {
 }
 
 double ShrinkBudget::share_used() const {
-  const double allowed = static_cast<double>(options_.runs_max) * (is_small() ? kShareWhenSmall : 1);
+  const double allowed = static_cast<double>(options_.runs_max) * (is_small() && !options_.are_runs_cheap ? kShareWhenSmall : 1);
   return std::max(share_of_time(), counts_runs_ ? runs_ / allowed : 0);
 }
 

@@ -83,9 +83,9 @@ TEST(AnomalousShare, IsComparedOnlyOverSeedsThatBothHaveCounted) {
 }
 
 TEST(AnomalousShare, LeavesOutSeedsThatCouldNotBeCounted) {
-  EXPECT_EQ(change_of_counts(incomplete_counts({0, 1, 1, 1}), exact_counts({50, 5, 5, 5})),
-            kShareOfCausal + "has grown: 3 of 300 (1.0%) before, 15 of 300 (5.0%) now, without 1 seed that could not be counted");
-  EXPECT_EQ(change_of_counts(exact_counts({1, 1}), RunCounts(2, incomplete_counts({0}).front())),
+  EXPECT_EQ(change_of_counts(incomplete_counts({0, 1, 1, 1, 1}), exact_counts({50, 5, 5, 5, 5})),
+            kShareOfCausal + "has grown: 4 of 400 (1.0%) before, 20 of 400 (5.0%) now, without 1 seed that could not be counted");
+  EXPECT_EQ(change_of_counts(exact_counts({1, 1, 1, 1}), RunCounts(4, incomplete_counts({0}).front())),
             "the anomalous reads under causal could not be counted in 0.0% of the runs before, and in 100.0% now");
 }
 

@@ -24,9 +24,10 @@ namespace {
 namespace fs = std::filesystem;
 
 std::string with_one_subject(const std::string& members, int seeds = 4) {
-  return R"({"clio_gate": 1, "seeds": {"count": )" + std::to_string(seeds) + R"(}, "keep": {"failing": 1, "sampled": 1},
-             "workloads": {"w": {"ops": 40, "clients": 3, "keys": 2}}, "faults": {"all": "all"}, "subjects": [{"name": "s", )" +
-         members + "}]}";
+  const std::string load =
+      members.contains("\"command\"") ? "" : R"("workloads": {"w": {"ops": 40, "clients": 3, "keys": 2}}, "faults": {"all": "all"}, )";
+  return R"({"clio_gate": 1, "seeds": {"count": )" + std::to_string(seeds) + R"(}, "keep": {"failing": 1, "sampled": 1}, )" + load +
+         R"("subjects": [{"name": "s", )" + members + "}]}";
 }
 
 const std::string kLaggingReplicas = R"("protocol": "read-only-replicas", "settings": {"reads": "any"}, )";
@@ -260,10 +261,26 @@ CaseResult needing(std::optional<LeastBound> least, const std::string& kept = "5
   return one;
 }
 
-TEST(StalenessAgainstABase, FailsOnlyForASimulatedCaseThatKeepsABound) {
+TEST(StalenessAgainstABase, FailsOnlyIfTheRunsOfASimulatedCaseThatKeepsABoundGrow) {
+  const auto runs_needing = [](const char* bound, const std::string& kept, Source source) {
+    CaseResult one = needing(std::nullopt, kept, source);
+    for (std::uint64_t seed = 1; seed <= 24; ++seed)
+      one.figures.push_back({.seed = seed, .operations = 1, .staleness_us = microseconds_of(LeastBound{.bound = bound})});
+    return one;
+  };
+  const auto doubled = [&](const std::string& kept, Source source) {
+    return against_base(runs_needing("10ms", kept, source), runs_needing("0.02s", kept, source));
+  };
+  const std::string grown = "least staleness bound averaged 10.0 ms before, 20.0 ms now (+100%)";
+  EXPECT_EQ(doubled("1s", Source::simulated), "!" + grown + "; see seed 1");
+  EXPECT_EQ(doubled("1s", Source::client), grown);
+  EXPECT_EQ(doubled("", Source::simulated), "");
+}
+
+TEST(StalenessAgainstABase, OfTheStalestRunIsOnlyListed) {
   const LeastBound ten{.bound = "10ms", .seed = 2}, twenty{.bound = "20ms", .seed = 3}, bit_more{.bound = "10.5ms", .seed = 2};
   const std::string grown = "the least staleness bound has grown: 10ms before, now 20ms (seed 3)";
-  EXPECT_EQ(against_base(needing(ten), needing(twenty)), "!" + grown);
+  EXPECT_EQ(against_base(needing(ten), needing(twenty)), grown);
   EXPECT_EQ(against_base(needing(ten, ""), needing(twenty, "")), grown);
   EXPECT_EQ(against_base(needing(ten, "1s", Source::client), needing(twenty, "1s", Source::client)), grown);
   EXPECT_EQ(against_base(needing(ten, "1s", Source::client), needing(bit_more, "1s", Source::client)), "");
@@ -280,17 +297,6 @@ TEST(StalenessAgainstABase, FailsOnlyForASimulatedCaseThatKeepsABound) {
   EXPECT_EQ(against_base(needing(ten), needing(ten, "0.05s")), "");
   EXPECT_EQ(against_base(needing(ten), needing(ten, "1s")), "!the bound of bounded-staleness was 50ms before, is 1s now");
   EXPECT_EQ(against_base(needing(ten, "1s"), needing(ten)), "the bound of bounded-staleness was 1s before, is 50ms now");
-}
-
-TEST(EventualAgainstABase, IsSaidToBeLostAndFailsWhereItIsKept) {
-  CaseResult before = test::made_case(), now = before;
-  now.violated["eventual"] = 2, now.first_violated["eventual"] = 7;
-  EXPECT_EQ(against_base(before, now), "") << "the base did not judge it";
-  before.violated["eventual"] = 0;
-  const std::string lost = "eventual was never violated before, but is violated in 2 of 100 runs now (first under seed 7)";
-  EXPECT_EQ(against_base(before, now), lost);
-  before.expect.keeps = now.expect.keeps = {&kEventual};
-  EXPECT_TRUE(against_base(before, now).starts_with("!" + lost));
 }
 
 }  // namespace

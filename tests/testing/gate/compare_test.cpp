@@ -27,11 +27,13 @@ void PrintTo(const Row& row, std::ostream* out) { *out << row.name; }
 
 void nothing(CaseResult&) {}
 
-void weaker(CaseResult& one, const std::vector<std::pair<std::uint64_t, std::string>>& seeds) {
-  one.weaker = seeds;
-  one.strongest["linearizable"] -= seeds.size();
-  for (const auto& [seed, model] : seeds) ++one.strongest[model];
+/// Gives each run the figures of the whole case.
+CaseResult with_figures(CaseResult one) {
+  for (std::uint64_t seed = 1; seed <= one.runs; ++seed) one.figures.push_back({seed, one.operations, one.answered, one.messages, usual_percentiles(one.latency)});
+  return one;
 }
+
+void keeps_causal(CaseResult& one) { one.expect.keeps = {&kCausal}; }
 
 void violates(CaseResult& one, const std::string& model, std::uint64_t runs, std::uint64_t first) {
   one.violated[model] = runs;
@@ -46,7 +48,6 @@ void canary(CaseResult& one) {
   violates(one, "linearizable", 1, 7);
 }
 
-constexpr const char* kNoFigures = "performance figures are not compared, because none were recorded for a common seed";
 const std::string kCase = "quorum / mixed / all: ";
 
 class Compared : public testing::TestWithParam<Row> {};
@@ -55,8 +56,8 @@ TEST_P(Compared, SaysWhatHasChanged) {
   CaseResult before = test::made_case(), now = test::made_case();
   GetParam().before(before);
   GetParam().now(now);
-  GateResult result = gate_of({now});
-  compare_to_base(result, gate_of({before}));
+  GateResult result = gate_of({with_figures(now)});
+  compare_to_base(result, gate_of({with_figures(before)}));
   const auto told = [](const Sentences& sentences) {
     Sentences all;
     for (const std::string& sentence : sentences) all.push_back(kCase + sentence);
@@ -70,45 +71,29 @@ INSTANTIATE_TEST_SUITE_P(
     Gate, Compared,
     testing::Values(
         Row{"nothing", nothing, nothing, {}, {}},
-        Row{"some seeds weaker", nothing,
-            [](CaseResult& one) { weaker(one, {{17, "sequential"}, {20, "sequential"}, {31, "sequential"}, {44, "none"}}); },
-            {"linearizable before, no model now (seed 44)", "linearizable before, sequential now (seeds 17, 20 and 1 more)"},
-            {}},
-        Row{"two seeds weaker", nothing, [](CaseResult& one) { weaker(one, {{17, "causal"}, {20, "causal"}}); }, {"linearizable before, causal now (seeds 17 and 20)"}, {}},
-        Row{"the same seeds weaker as before", [](CaseResult& one) { weaker(one, {{17, "causal"}}); }, [](CaseResult& one) { weaker(one, {{17, "causal"}}); }, {}, {}},
-        Row{"another seed weaker", [](CaseResult& one) { weaker(one, {{17, "causal"}}); }, [](CaseResult& one) { weaker(one, {{18, "causal"}}); },
-            {"linearizable before, causal now (seed 18)"}, {"causal before, linearizable now (seed 17)"}},
-        Row{"every seed weaker", [](CaseResult& one) { weaker(one, {{2, "sequential"}}); }, [](CaseResult& one) { one.strongest = {{"sequential", 100}}; },
-            {"linearizable before, sequential now (seeds 1, 3 and 97 more)"}, {}},
-        Row{"more weaker seeds than are listed, as before",
-            [](CaseResult& one) { one.strongest = {{"linearizable", 70}, {"sequential", 30}}, one.weaker = {{17, "sequential"}, {20, "sequential"}}; },
-            [](CaseResult& one) { one.strongest = {{"linearizable", 70}, {"sequential", 30}}, one.weaker = {{17, "sequential"}, {20, "sequential"}}; }, {}, {}},
-        Row{"fewer weaker seeds, of which others are listed",
-            [](CaseResult& one) { one.strongest = {{"linearizable", 70}, {"sequential", 30}}, one.weaker = {{17, "sequential"}, {20, "sequential"}}; },
-            [](CaseResult& one) { one.strongest = {{"linearizable", 75}, {"sequential", 25}}, one.weaker = {{20, "sequential"}, {44, "sequential"}}; }, {},
-            {"there are too many runs with weaker consistency to record each one, so the seed-by-seed comparison covers only seeds below 21; the totals are compared for all seeds",
-             "the strongest model that held was sequential or weaker in 30 of 100 runs before, in 25 now", "sequential before, linearizable now (seed 17)"}},
-        Row{"more weaker seeds than are listed",
-            [](CaseResult& one) { one.strongest = {{"linearizable", 70}, {"sequential", 30}}, one.weaker = {{17, "sequential"}, {20, "sequential"}}; },
-            [](CaseResult& one) { one.strongest = {{"linearizable", 60}, {"sequential", 40}}, one.weaker = {{17, "sequential"}, {18, "sequential"}}; },
-            {"the strongest model that held was sequential or weaker in 30 of 100 runs before, in 40 now", "linearizable before, sequential now (seed 18)"},
-            {"there are too many runs with weaker consistency to record each one, so the seed-by-seed comparison covers only seeds below 19; the totals are compared for all seeds"}},
-        Row{"every seed stronger", [](CaseResult& one) { one.strongest = {{"causal", 100}}; }, nothing, {}, {"causal before, linearizable now (seeds 1, 2 and 98 more)"}},
-        Row{"a seed undecided", nothing, [](CaseResult& one) { weaker(one, {{5, "undecided"}}); }, {}, {"linearizable before, undecided now (seed 5)"}},
-        Row{"a kept model violated, which the class explains", nothing,
+        Row{"a model outside keeps violated by luck", keeps_causal, [](CaseResult& one) { keeps_causal(one), violates(one, "linearizable", 5, 17); }, {},
+            {"runs that violate a model outside \"keeps\": linearizable 0 before, 5 now"}},
+        Row{"models outside keeps violated often", keeps_causal,
+            [](CaseResult& one) { keeps_causal(one), violates(one, "linearizable", 40, 3), violates(one, "sequential", 20, 17); },
+            {"sequential was never violated before, but is violated in 20 of 100 runs now; see seed 17"}, {}},
+        Row{"a model that the base violated once", [](CaseResult& one) { keeps_causal(one), violates(one, "linearizable", 1, 9); },
+            [](CaseResult& one) { keeps_causal(one), violates(one, "linearizable", 90, 1); }, {},
+            {"runs that violate a model outside \"keeps\": linearizable 1 before, 90 now"}},
+        Row{"a model that the base could not decide", [](CaseResult& one) { keeps_causal(one), one.undecided["linearizable"] = 99; },
+            [](CaseResult& one) { keeps_causal(one), violates(one, "linearizable", 40, 1); }, {},
+            {"runs that violate a model outside \"keeps\": linearizable 0 before, 40 now"}},
+        Row{"a bug, which fails the gate by itself", nothing,
             [](CaseResult& one) {
-              weaker(one, {{17, "sequential"}});
-              violates(one, "linearizable", 1, 17);
-              one.grades = {{Grade::passed, 99}, {Grade::violated, 1}};
+              violates(one, "linearizable", 40, 17), violates(one, "sequential", 40, 17);
+              one.grades = {{Grade::passed, 60}, {Grade::violated, 40}};
+              one.bugs = {{.reason = "stale read"}};
             },
-            {"linearizable before, sequential now (seed 17)"}, {}},
-        Row{"a model beside the chain violated", [](CaseResult& one) { one.violated["causal-convergent"] = 0; },
-            [](CaseResult& one) { violates(one, "causal-convergent", 2, 30); }, {"causal-convergent was never violated before, but is violated in 2 of 100 runs now (first under seed 30)"}, {}},
+            {}, {"the check \"keeps linearizable\" was met before, is not met now", "sequential was never violated before, but is violated in 40 of 100 runs now"}},
         Row{"a model violated that the base did not judge", nothing, [](CaseResult& one) { violates(one, "cache", 2, 30); }, {}, {}},
         Row{"an expectation no longer met", nothing, [](CaseResult& one) { one.grades = {{Grade::passed, 98}, {Grade::not_available, 2}}; },
-            {"the check \"answers everything once healed\" was met before, is not met now: not every request got a response after the faults were healed. This happened in 2 of 100 runs"}, {}},
+            {}, {"the check \"answers everything once healed\" was met before, is not met now"}},
         Row{"an expectation no longer judged", nothing, [](CaseResult& one) { one.grades = {{Grade::passed, 98}, {Grade::cut_short, 2}}; },
-            {"the check \"ends within its limit\" was met before, is inconclusive now: the run reached a limit before it finished. This happened in 2 of 100 runs"}, {}},
+            {}, {"the check \"ends within its limit\" was met before, is inconclusive now"}},
         Row{"an expectation met at last", [](CaseResult& one) { one.grades = {{Grade::passed, 98}, {Grade::not_available, 2}}; }, nothing, {},
             {"the check \"answers everything once healed\" was not met before, is met now"}},
         Row{"less asked", nothing, [](CaseResult& one) { one.expect.keeps = {&kSequential}, one.expect.available = false; },
@@ -127,7 +112,7 @@ INSTANTIATE_TEST_SUITE_P(
               one.violated["linearizable"] = 0;
               one.first_violated.clear();
             },
-            {"the check \"is caught at linearizable\" was met before, is not met now: the canary survives: linearizable was never violated in 100 runs"}, {}},
+            {}, {"the check \"is caught at linearizable\" was met before, is not met now"}},
         Row{"a canary caught later", canary,
             [](CaseResult& one) {
               canary(one);
@@ -136,17 +121,17 @@ INSTANTIATE_TEST_SUITE_P(
               violates(one, "linearizable", 1, 9);
             },
             {}, {"the canary was caught after 7 seeds in the base, and after 9 now"}},
-        Row{"less available", nothing, [](CaseResult& one) { one.answered = 910; }, {"availability 99.2% before, 91.0% now"}, {}},
+        Row{"less available", nothing, [](CaseResult& one) { one.answered = 910; }, {"availability 99.2% before, 91.0% now; see seed 1"}, {}},
         Row{"more available", [](CaseResult& one) { one.answered = 910; }, nothing, {}, {"availability 91.0% before, 99.2% now"}},
         Row{"hardly less available", nothing, [](CaseResult& one) { one.answered = 983; }, {}, {}},
         Row{"slower at the end", nothing, [](CaseResult& one) { one.latency = {}, one.latency.add(310, 940), one.latency.add(24'000, 60); },
-            {"latency p95 12.3 ms before, 24.6 ms now (+100%)", "latency p99 12.3 ms before, 24.6 ms now (+100%)"}, {}},
-        Row{"faster", nothing, [](CaseResult& one) { one.latency = {}, one.latency.add(150, 900), one.latency.add(12'000, 100); }, {}, {"latency p50 319 us before, 151 us now (-53%)"}},
+            {"latency p95 averaged 12.3 ms before, 24.6 ms now (+100%); see seed 1", "latency p99 averaged 12.3 ms before, 24.6 ms now (+100%); see seed 1"}, {}},
+        Row{"faster", nothing, [](CaseResult& one) { one.latency = {}, one.latency.add(150, 900), one.latency.add(12'000, 100); }, {}, {"latency p50 averaged 319 us before, 151 us now (-53%)"}},
         Row{"slower in real time", [](CaseResult& one) { one.source = Source::processes; },
-            [](CaseResult& one) { one.source = Source::processes, one.latency = {}, one.latency.add(620, 900), one.latency.add(12'000, 100); }, {}, {"latency p50 319 us before, 639 us now (+100%)"}},
-        Row{"more messages", nothing, [](CaseResult& one) { one.messages = 5000; }, {"messages per operation 4.2 before, 5.0 now (+19%)"}, {}},
-        Row{"fewer messages", nothing, [](CaseResult& one) { one.messages = 2100; }, {}, {"messages per operation 4.2 before, 2.1 now (-50%)"}},
-        Row{"messages where there were none", [](CaseResult& one) { one.messages = 0; }, nothing, {"messages per operation 0.0 before, 4.2 now"}, {}},
+            [](CaseResult& one) { one.source = Source::processes, one.latency = {}, one.latency.add(620, 900), one.latency.add(12'000, 100); }, {}, {"latency p50 averaged 319 us before, 639 us now (+100%)"}},
+        Row{"more messages", nothing, [](CaseResult& one) { one.messages = 5000; }, {"messages per operation averaged 4.2 before, 5.0 now (+19%); see seed 1"}, {}},
+        Row{"fewer messages", nothing, [](CaseResult& one) { one.messages = 2100; }, {}, {"messages per operation averaged 4.2 before, 2.1 now (-50%)"}},
+        Row{"messages where there were none", [](CaseResult& one) { one.messages = 0; }, nothing, {"messages per operation averaged 0.0 before, 4.2 now; see seed 1"}, {}},
         Row{"other options", nothing, [](CaseResult& one) { one.options = "--protocol quorum --nodes 3"; }, {}, {"is now run with different options: --protocol quorum --nodes 3; before: --protocol quorum"}},
         Row{"not run now", nothing, [](CaseResult& one) { one.runs = 0, one.grades.clear(); }, {"was run in the base, but not this time"}, {}},
         Row{"not run before", [](CaseResult& one) { one.runs = 0, one.grades.clear(); }, nothing, {}, {"was not run in the base, so there is nothing to compare it with"}},
@@ -154,10 +139,8 @@ INSTANTIATE_TEST_SUITE_P(
             [](CaseResult& one) {
               one.runs = 150;
               one.grades = {{Grade::passed, 150}};
-              one.strongest = {{"linearizable", 149}, {"causal", 1}};
-              one.weaker = {{120, "causal"}};
             },
-            {}, {"seeds 1 to 100 before, seeds 1 to 150 now; the comparison uses 100 common seeds", kNoFigures}},
+            {}, {"seeds 1 to 100 before, seeds 1 to 150 now; the comparison uses 100 common seeds"}},
         Row{"a violation under seeds that the base did not run", nothing,
             [](CaseResult& one) {
               one.runs = 150;
@@ -166,7 +149,7 @@ INSTANTIATE_TEST_SUITE_P(
             },
             {},
             {"seeds 1 to 100 before, seeds 1 to 150 now; the comparison uses 100 common seeds",
-             "causal was never violated before, but is violated in 1 of 150 runs now (first under seed 120); the base did not run that seed", kNoFigures}}));
+             "runs that violate a model outside \"keeps\": causal 0 before, 1 now"}}));
 
 TEST(Compare, CallsACaseThatIsGoneAWeakeningAndANewOneAChange) {
   GateResult result = gate_of({test::made_case("new")});
@@ -215,20 +198,46 @@ TEST(Compare, ForgetsWhatWasComparedBefore) {
 TEST(Compare, TakesTheTolerancesThatItIsGiven) {
   CaseResult now = test::made_case();
   now.answered = 910, now.messages = 5000;
-  GateResult result = gate_of({now});
-  compare_to_base(result, gate_of({test::made_case()}), {.availability = 0.1, .messages = 0.2});
+  GateResult result = gate_of({with_figures(now)});
+  compare_to_base(result, gate_of({with_figures(test::made_case())}), {.availability = 0.1, .messages = 0.2});
   EXPECT_TRUE(result.weakenings.empty());
 }
 
-TEST(Compare, DoesNotWalkThroughSeedsOneByOne) {
+TEST(Compare, LeavesOutTheRunsOfAGateThatStoppedEarlyButNotItsPromises) {
   CaseResult before = test::made_case(), now = test::made_case();
-  before.runs = now.runs = 1'000'000'000'000'000;
-  before.grades = now.grades = {{Grade::passed, before.runs}};
-  now.strongest = {{"causal", now.runs}};
+  before.coverage.runs = now.coverage.runs = 1;
+  before.coverage.faults["crash"].came = 3;
+  now.runs = 20, now.complete = false, now.messages *= 2, now.expect.available = false;
+  violates(now, "sequential", 20, 1);
+  GateResult result = gate_of({with_figures(now)});
+  result.interrupted = true, result.interruption = kFirstFailure;
+  compare_to_base(result, gate_of({with_figures(before)}));
+  EXPECT_EQ(result.weakenings, Sentences{kCase + "no longer has to respond to every request after the faults are healed"});
+  EXPECT_EQ(result.changes, Sentences{"the gate stopped early, so its runs are not compared with the base"});
+}
+
+TEST(Compare, ReportsAFaultAsRemovedOnlyIfTheTestHasChanged) {
+  CaseResult before = test::made_case(), now = test::made_case();
+  before.coverage.runs = now.coverage.runs = 100;
+  before.coverage.faults["crash"].came = 3;
+  before.description = now.description = {{"faults", "swarm"}};
+  const auto weakenings = [&] {
+    GateResult result = gate_of({now});
+    compare_to_base(result, gate_of({before}));
+    return result.weakenings;
+  };
+  EXPECT_EQ(weakenings(), Sentences{});
+  now.description["faults"] = "swarm,-crash";
+  EXPECT_EQ(weakenings(), Sentences{kCase + "no longer injects the fault \"crash\""});
+}
+
+TEST(Compare, SavesTheRunThatGotWorstAndNamesItsFolder) {
+  CaseResult now = with_figures(test::made_case());
+  for (RunFigures& run : now.figures) run.answered -= run.seed == 42 ? 300 : 50;
   GateResult result = gate_of({now});
-  compare_to_base(result, gate_of({before}));
-  ASSERT_FALSE(result.weakenings.empty());
-  EXPECT_EQ(result.weakenings[0], kCase + "linearizable before, causal now (seeds 1, 2 and 999999999999998 more)");
+  result.folder = "out";
+  compare_to_base(result, gate_of({with_figures(test::made_case())}), {}, [](const CaseResult&, const ShownBy& run) { return "seed-" + std::to_string(run.seed); });
+  EXPECT_EQ(result.weakenings, Sentences{kCase + "availability 99.2% before, 94.0% now; see seed 42 in out/seed-42"});
 }
 
 }  // namespace

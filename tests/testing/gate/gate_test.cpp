@@ -40,8 +40,10 @@ class Gates : public testing::Test {
 };
 
 std::string configuration(const std::string& subjects, int seeds = 12) {
-  return R"({"clio_gate": 1, "name": "test", "seeds": {"from": 1, "count": )" + std::to_string(seeds) +
-         R"(}, "run_twice": 0.3, "workloads": {"small": {"ops": 60, "clients": 4, "keys": 2}}, "faults": {"all": "all"}, "subjects": [)" + subjects + "]}";
+  const auto has = [&](const char* field) { return subjects.find('"' + std::string(field) + "\": ") != std::string::npos; };
+  const std::string workloads = has("protocol") || has("client") ? R"("workloads": {"small": {"ops": 60, "clients": 4, "keys": 2}}, )" : "";
+  const std::string faults = has("protocol") ? R"("run_twice": 0.3, "faults": {"all": "all"}, )" : "";
+  return R"({"clio_gate": 1, "name": "test", "seeds": {"from": 1, "count": )" + std::to_string(seeds) + "}, " + workloads + faults + R"("subjects": [)" + subjects + "]}";
 }
 const char* const kSynchronous = R"({"name": "synchronous", "protocol": "primary-backup", "keeps": "promise"})";
 const char* const kAsynchronous = R"({"name": "asynchronous", "protocol": "async-primary-backup", "settings": {"reads": "primary"}, "keeps": ["linearizable"]})";
@@ -368,13 +370,18 @@ TEST_F(Gates, FailWhereNothingIsWritten) {
 }
 
 TEST_F(Gates, WriteWhatIsWeakerThanTheBaseIntoTheirFiles) {
-  const std::string before = configuration(R"({"name": "store", "protocol": "primary-backup", "keeps": ["read-your-writes"]})");
-  const std::string after = configuration(R"({"name": "store", "protocol": "async-primary-backup", "settings": {"reads": "primary"}, "keeps": ["read-your-writes"], "available": true})");
+  const auto waiting_for = [&](const std::string& backups) {
+    return configuration(R"({"name": "store", "protocol": "async-primary-backup", "settings": {"reads": "primary", "wait-for": )" + backups + R"(}, "keeps": ["eventual"]})", 100);
+  };
+  const std::string before = waiting_for("2"), after = waiting_for("0");
   const GateResult base = gate(before);
   Result<Config, std::string> config = read_config(after);
   ASSERT_TRUE(config.has_value()) << config.error();
   const GateResult result = run_gate(*config, after, "gate.json", {.folder = folder_, .program = clio::test::clio_program(), .jobs = 2, .base = &base, .watch = {}});
-  EXPECT_FALSE(result.weakenings.empty());
+  ASSERT_FALSE(result.weakenings.empty()) << text_report(result);
+  EXPECT_NE(result.weakenings[0].find(" was never violated before"), std::string::npos) << result.weakenings[0];
+  const std::string saved = result.weakenings[0].substr(result.weakenings[0].rfind(" in ") + 4);
+  EXPECT_EQ(WEXITSTATUS(std::system((saved + "/repro.sh >/dev/null").c_str())), 1) << saved;
   const Result<GateResult, std::string> written = read_result(text_of(folder_ / "latest" / "result.json"));
   ASSERT_TRUE(written.has_value()) << written.error();
   EXPECT_TRUE(*written == result);

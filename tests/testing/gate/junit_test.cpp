@@ -205,6 +205,30 @@ TEST(JUnitReport, IsRedExactlyWhereTheGateIs) {
   EXPECT_TRUE(red());
 }
 
+TEST(JUnitReport, HasOneFailureForOneBugAndShowsNoViolatedModelAsPassed) {
+  CaseResult one = test::made_case();
+  one.expect.keeps = {&kLinearizable, &kSequential};
+  one.runs = one.violated["linearizable"] = one.violated["sequential"] = 1;
+  one.grades = {{Grade::violated, 1}};
+  one.complete = false;
+  one.failures = {test::made_violation()};
+  one.failures[0].model = &kSequential, one.failures[0].bug = "sequential is violated: stale read";
+  GateResult result{.interrupted = true, .interruption = kFirstFailure, .cases = {one, one, test::made_case()}};
+  result.cases[1].name = "the same subject with other faults";
+  result.cases[2].runs = 0, result.cases[2].grades.clear();
+  std::map<std::string, int> elements;
+  for (const Element& suite : read(junit_report(result)).children) {
+    for (const Element& test : suite.children) {
+      for (const Element& element : test.children) ++elements[element.name];
+      if (test.name == "testcase" && (test.attributes.at("name") == "keeps linearizable" || test.attributes.at("name") == "keeps sequential")) {
+        EXPECT_EQ(test.children.size(), 1U);
+      }
+    }
+  }
+  EXPECT_EQ(elements["failure"], 1);
+  EXPECT_EQ(elements["error"], 0);
+}
+
 TEST(JUnitReport, CarriesWhatWasViolatedThePictureTheLinesAndTheCommand) {
   const Element root = read(junit_report(test::made_result()));
   const Element& test = root.children.at(2).children.at(0);

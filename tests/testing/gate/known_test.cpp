@@ -237,9 +237,9 @@ TEST(KnownFailuresOfTheBase, MustNotBecomeClearlyMoreFrequent) {
   };
   const auto weakenings = [](GateResult now, const GateResult& base) { return compare_to_base(now, base), now.weakenings; };
   EXPECT_TRUE(weakenings(gate_with(14, true), gate_with(8, true)).empty());
-  EXPECT_EQ(
-      weakenings(gate_with(30, true), gate_with(8, true)),
-      std::vector<std::string>{"quorum / mixed / all: the known failure \"#412\" occurred in 8 of 100 runs before, in 30 of 100 now"});
+  EXPECT_EQ(weakenings(gate_with(30, true), gate_with(8, true)),
+            std::vector<std::string>{
+                "quorum / mixed / all: the known failure \"#412\" occurred in 8 of 100 runs before, in 30 of 100 now; see seed 1"});
   EXPECT_EQ(weakenings(gate_with(30, true), gate_with(0, false)).size(), 1U);
 }
 

@@ -10,7 +10,7 @@ class MaelstromAgainstBase : public testing::Test {
  protected:
   using Texts = std::vector<std::string>;
 
-  /// Four runs that differ much from each other, as runs with partitions do.
+  /// Twelve runs that differ much from each other, as runs with partitions do.
   static CaseResult gossip() {
     CaseResult one = test::made_case();
     one.name = "s";
@@ -18,17 +18,17 @@ class MaelstromAgainstBase : public testing::Test {
     one.simulated_servers = true;
     one.options = "-w broadcast --bin n";
     one.expect.keeps.clear();
-    one.runs = 4;
-    one.grades = {{Grade::passed, 4}};
-    one.strongest = {{"linearizable", 4}};
-    for (std::uint64_t seed = 1; seed <= 4; ++seed)
-      one.figures.push_back({seed, 100, 100, 400, {500, 700, 800}, {.runs = 1, .median_ms = 0, .greatest_ms = 100 * seed * seed}});
+    one.runs = 12;
+    one.grades = {{Grade::passed, 12}};
+    for (std::uint64_t seed = 1; seed <= 12; ++seed)
+      one.figures.push_back(
+          {seed, 100, 100, 400, {500, 700, 800}, {.runs = 1, .median_ms = 0, .greatest_ms = 100 * (1 + seed % 4) * (1 + seed % 4)}});
     return one;
   }
 
   const Texts& weakenings() {
     GateResult base;
-    base.seeds = result_.seeds = {.from = 1, .count = 4};
+    base.seeds = result_.seeds = {.from = 1, .count = 12};
     base.cases = {before_};
     result_.cases = {now_};
     compare_to_base(result_, base);
@@ -43,18 +43,6 @@ class MaelstromAgainstBase : public testing::Test {
   CaseResult before_ = gossip(), now_ = gossip();
   GateResult result_;
 };
-
-TEST_F(MaelstromAgainstBase, FailsOnALostModelOnlyIfItIsKept) {
-  now_.strongest = {{"linearizable", 3}, {"sequential", 1}};
-  now_.weaker = {{3, "sequential"}};
-  now_.violated["linearizable"] = 1;
-  now_.first_violated["linearizable"] = 3;
-  EXPECT_EQ(weakenings(), Texts());
-  EXPECT_EQ(result_.changes, Texts{"s: linearizable before, sequential now (seed 3)"});
-  before_.expect.keeps = now_.expect.keeps = {&kLinearizable};
-  ASSERT_EQ(weakenings().size(), 1U);
-  EXPECT_TRUE(weakenings()[0].starts_with("s: the check \"keeps linearizable\" was met before, is not met now"));
-}
 
 TEST_F(MaelstromAgainstBase, OnlyListsAStalenessBound) {
   before_.expect.keeps = now_.expect.keeps = {&kBoundedStaleness};
@@ -74,37 +62,39 @@ TEST_F(MaelstromAgainstBase, NeedsBothMargins) {
     run.messages = 480;
   }
   EXPECT_EQ(weakenings(), Texts());
-  EXPECT_EQ(result_.changes, (Texts{"s: greatest stable latency 750 ms before, 1050 ms now (+40%)",
-                                    "s: messages per operation 4.0 before, 4.8 now (+20%)"}));
+  EXPECT_EQ(result_.changes, (Texts{"s: greatest stable latency averaged 750 ms before, 1050 ms now (+40%)",
+                                    "s: messages per operation averaged 4.0 before, 4.8 now (+20%)"}));
 }
 
 TEST_F(MaelstromAgainstBase, DoesNotFailOnOneUnluckyRun) {
-  now_.figures[2].stable.median_ms = 400;
+  now_.figures[2].stable.median_ms = 1200;
   now_.figures[2].answered = 60;
   EXPECT_EQ(weakenings(), Texts());
   EXPECT_EQ(result_.changes.at(1),
-            "s: median stable latency 0 ms before, 100 ms now; this may be random variation, so run more seeds to find out");
+            "s: median stable latency averaged 0 ms before, 100 ms now; this may be random variation, so run more seeds to find out");
 }
 
 TEST_F(MaelstromAgainstBase, FailsOnWhatEveryRunShowsThoughSeedsDifferMore) {
   for (RunFigures& run : now_.figures) {
     run.answered = 90;
     run.latency_us[2] = 4000;
-    run.stable.greatest_ms += 450;
+    run.stable.greatest_ms += run.stable.greatest_ms * 6 / 10;
     run.messages = 800;
   }
-  EXPECT_EQ(weakenings(), (Texts{"s: availability 100.0% before, 90.0% now", "s: latency p99 800 us before, 4.00 ms now (+400%)",
-                                 "s: greatest stable latency 750 ms before, 1200 ms now (+60%)",
-                                 "s: messages per operation 4.0 before, 8.0 now (+100%)"}));
+  EXPECT_EQ(weakenings(), (Texts{"s: availability 100.0% before, 90.0% now; see seed 1",
+                                 "s: latency p99 averaged 800 us before, 4.00 ms now (+400%); see seed 1",
+                                 "s: greatest stable latency averaged 750 ms before, 1200 ms now (+60%); see seed 1",
+                                 "s: messages per operation averaged 4.0 before, 8.0 now (+100%); see seed 1"}));
   now_.simulated_servers = false;
   EXPECT_EQ(weakenings().size(), 2U);
 }
 
-TEST_F(MaelstromAgainstBase, ComparesTotalsIfTheBaseHasNoFiguresOfRuns) {
+TEST_F(MaelstromAgainstBase, OnlyListsTotalsIfTheBaseHasNoFiguresOfRuns) {
   before_.figures.clear();
   EXPECT_EQ(weakenings(), Texts());
   now_.messages *= 2;
-  EXPECT_EQ(weakenings().size(), 1U);
+  EXPECT_EQ(weakenings(), Texts());
+  EXPECT_EQ(result_.changes.size(), 1U);
 }
 
 TEST_F(MaelstromAgainstBase, FailsIfTheOptionsAskLess) {

@@ -167,8 +167,7 @@ TEST_F(GateOfMaelstrom, FailsAChangeThatBreaksWhatItsBaseKept) {
 
   write_node("node lin-kv seq-kv");
   ASSERT_EQ(gate("gate.json --base base/latest/result.json"), 1) << said();
-  EXPECT_TRUE(result().weakenings.at(0).starts_with("s: the check \"has no invalid run\" was met before")) << said();
-  EXPECT_TRUE(result().changes.at(0).starts_with("s: linearizable before, ")) << said();
+  EXPECT_TRUE(result().changes.at(0).starts_with("s: the check \"has no invalid run\" was met before")) << said();
   const Failure found = failure();
   EXPECT_EQ(found.grade, Grade::invalid);
   EXPECT_EQ(found.model, &kLinearizable);
@@ -232,6 +231,7 @@ TEST_F(GateOfMaelstrom, TakesAFolderAsItsBaseAndExplainsThatACommitIsNone) {
 
 TEST_F(GateOfMaelstrom, SeesAValidChangeThatCostsMore) {
   set_options("-w g-counter --node-count 1 --rate 20 --latency 5");
+  config_["seeds"]["count"] = 24;
   write_node("node g-counter stale-read");  // on one node that is no bug, and it saves messages
   ASSERT_EQ(gate("gate.json --out base"), 0) << said();
   write_node("node g-counter");
@@ -243,6 +243,7 @@ TEST_F(GateOfMaelstrom, SeesAValidChangeThatCostsMore) {
 
 TEST_F(GateOfMaelstrom, SeesThatBroadcastsTakeLongerToSpread) {
   write_node("node broadcast");
+  config_["seeds"]["count"] = 24;
   set_options("-w broadcast --node-count 2 --rate 50 --latency 100");
   ASSERT_EQ(gate("gate.json --out shards --shard 1/1"), 0) << said();
   ASSERT_EQ(gate("--merge shards --out base"), 0) << said();

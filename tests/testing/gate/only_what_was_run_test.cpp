@@ -40,10 +40,44 @@ class OnlyWhatWasRun : public testing::Test {
 TEST_F(OnlyWhatWasRun, EveryReportNamesFaultsThatNobodyGets) {
   const GateResult result =
       gate_of(folder_.write("run", "P1: W(x)1 R(x)1\n"), R"(, "format": "lecture")", R"("faults": {"storm": "all"}, )");
-  EXPECT_EQ(exit_status_of(result), ExitStatus::holds);
+  EXPECT_EQ(exit_status_of(result), ExitStatus::undecided);
+  for (const std::string& report : {text_report(result), markdown_report(result), junit_report(result), sarif_report(result)})
+    EXPECT_NE(report.find("no run tested faults.storm"), std::string::npos) << report;
   for (const std::string& report : {text_report(result), markdown_report(result), junit_report(result), result_json(result)})
     EXPECT_NE(report.find("faults.storm has no effect"), std::string::npos) << report;
   EXPECT_EQ(read_result(result_json(result)).value().warnings, result.warnings);
+}
+
+TEST_F(OnlyWhatWasRun, AnInvariantThatNobodyCallsPreventsAPassUnlessItIsDisabled) {
+  const std::string script = folder_.write("p.lua", R"(protocol = { guarantees = { "linearizable" } }
+    function on_start(node) node.data = {} end
+    function on_request(node, request)
+      if request.op == "write" then node.data[request.key] = request.value end
+      reply(request, { value = node.data[request.key] })
+    end
+    function invariant() return "broken" end)");
+  const auto status_with = [&](const std::string& fields) {
+    const std::string text =
+        R"({"clio_gate": 1, "seeds": {"count": 1}, "faults": {"none": "none"}, "subjects": [{"name": "p", "protocol": ")" + script +
+        R"(", "runtime": "tcp", "settings": {"ops": 30, "nodes": 1})" + fields + "}]}";
+    return exit_status_of(run_gate(read_config(text).value(), text, "gate.json", into("gate")));
+  };
+  EXPECT_EQ(status_with(""), ExitStatus::undecided);
+  EXPECT_EQ(status_with(R"(, "invariants": false)"), ExitStatus::holds);
+}
+
+TEST_F(OnlyWhatWasRun, AMutantWithoutKeepsHasTheGuaranteesOfItsProtocol) {
+  const Config config = read_config(R"({"clio_gate": 1, "subjects": [{"name": "a", "protocol": "quorum"},
+      {"name": "b", "protocol": "quorum", "settings": {"mutant": "no-read-write-back"}}]})")
+                            .value();
+  EXPECT_FALSE(config.cases.front().expect.keeps.empty());
+  EXPECT_EQ(config.cases.back().expect.keeps, config.cases.front().expect.keeps);
+}
+
+TEST_F(OnlyWhatWasRun, OnlyTheDefaultDirectoryIgnoresItselfInGit) {
+  for (const char* name : {"clio-gate", "baseline"}) const Evidence evidence(folder_.path() / name, "{}", "gate.json");
+  EXPECT_EQ(text_of(folder_.path() / "clio-gate/.gitignore"), "*\n");
+  EXPECT_FALSE(std::filesystem::exists(folder_.path() / "baseline/.gitignore"));
 }
 
 TEST_F(OnlyWhatWasRun, EachPartOfAConfigurationWithoutEffectIsNamed) {

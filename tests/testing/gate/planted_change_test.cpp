@@ -48,13 +48,14 @@ class PlantedChange : public testing::Test {
   fs::path folder_;
 };
 
-TEST_F(PlantedChange, IsNamedAsAWeakeningWithTheSmallestRunThatShowsIt) {
+TEST_F(PlantedChange, IsReportedOnceWithTheSmallestRunThatShowsIt) {
   const auto [before, fine] = said(clio::test::clio_program(), "gate gate.json --out before");
   EXPECT_EQ(fine, 0) << before;
   const auto [after, status] = said(clio::test::planted_program(), "gate gate.json --out after --base before/latest/result.json");
   EXPECT_EQ(status, 1) << after;
   const auto says = [&, &text = after](const char* pattern) { return std::regex_search(text, std::regex(pattern)); };
-  EXPECT_TRUE(says("primary-backup / mixed / all: linearizable before, [a-z-]+ now \\(seed")) << after;
+  EXPECT_FALSE(says("weaker than the base|changed against the base")) << after;
+  EXPECT_TRUE(says("changes against the base: after/.*/summary.md")) << after;
   EXPECT_TRUE(says("cause: a failover lost the write of [0-9]+")) << after;
   EXPECT_TRUE(says("smallest run: [0-9] operations, [0-9] [a-z]+")) << after;
   EXPECT_TRUE(says("replay: .*record --scenario ")) << after;
@@ -64,7 +65,7 @@ TEST_F(PlantedChange, IsNoWeakeningOfItself) {
   (void)said(clio::test::planted_program(), "gate gate.json --out before");
   const auto [after, status] = said(clio::test::planted_program(), "gate gate.json --out after --base before/latest/result.json");
   EXPECT_EQ(status, 1) << "its promise is broken all the same";
-  EXPECT_EQ(after.find(" before, "), std::string::npos) << after;
+  EXPECT_EQ(after.find("against the base"), std::string::npos) << after;
 }
 
 /// docs/ci: the layout that people copy.
@@ -76,8 +77,9 @@ TEST_F(PlantedChange, FailsInTheLayoutThatTheDocumentsShow) {
   EXPECT_EQ(still, 0) << same;
   const auto [after, status] = said(step, clio::test::planted_program() + " gate-change gate-base/latest/result.json");
   EXPECT_EQ(status, 1) << after;
-  EXPECT_NE(after.find("linearizable before, "), std::string::npos) << after;
-  EXPECT_NE(text_of(folder_ / "gate-change/latest/summary.md").find("linearizable before, "), std::string::npos) << "what is weaker stands in the files, too";
+  const std::string summary = text_of(folder_ / "gate-change/latest/summary.md");
+  EXPECT_TRUE(summary.substr(summary.find("### ")).starts_with("### ❌")) << summary;
+  EXPECT_NE(summary.find("was met before, is not met now"), std::string::npos) << summary;
 }
 
 }  // namespace

@@ -2,11 +2,12 @@
 #include "src/testing/gate/base/known_compare.hpp"
 
 #include <algorithm>
-#include <cmath>
 
 #include "src/simulator/runtime/line_patterns.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
+#include "src/testing/gate/base/case_comparison.hpp"
+#include "src/testing/gate/base/significance.hpp"
 #include "src/testing/gate/known/known_entries.hpp"
 
 namespace clio::gate {
@@ -19,11 +20,7 @@ std::uint64_t runs_with(const CaseResult& one, const std::string& name) {
 
 std::uint64_t runs_with(const CaseResult& one, Grade grade) { return one.grades.contains(grade) ? one.grades.at(grade) : 0; }
 
-/// By three standard errors of the difference of two shares.
-bool is_clearly_more(double is, double runs_now, double was, double runs_before) {
-  const double share = (is + was) / (runs_now + runs_before);
-  return is / runs_now - was / runs_before > 3 * std::sqrt(share * (1 - share) * (1 / runs_now + 1 / runs_before));
-}
+std::string about_known(const std::string& name) { return "the known failure \"" + name + "\" "; }
 
 bool has_all_of(const std::vector<std::string>& all, const std::vector<std::string>& some) {
   return std::ranges::all_of(some, [&](const std::string& one) { return std::ranges::count(all, one) > 0; });
@@ -59,27 +56,34 @@ void compare_entry(const KnownFailure& entry, std::vector<KnownFailure> were, co
 
 }  // namespace
 
-void compare_known(const CaseResult& before, const CaseResult& now, GateResult& result) {
+void compare_known_entries(const CaseResult& before, const CaseResult& now, GateResult& result) {
   const std::set<std::string> were = names_of_known(before.expect), are = names_of_known(now.expect);
-  const auto about = [&](const std::string& name) { return now.name + ": the known failure \"" + name + "\" "; };
   for (const KnownFailure& entry : now.expect.known) compare_entry(entry, before.expect.known, now.name, result);
+  for (const std::string& name : were) {
+    if (!are.contains(name)) result.changes.push_back(now.name + ": " + about_known(name) + "is no longer listed");
+  }
+  for (const std::string& name : are) {
+    if (!were.contains(name)) result.changes.push_back(now.name + ": " + about_known(name) + "is new");
+  }
+}
+
+void compare_known_runs(const CaseComparison& cases) {
+  const CaseResult &before = cases.before, &now = cases.now;
+  const std::set<std::string> were = names_of_known(before.expect), are = names_of_known(now.expect);
   // Without its entry, the base's runs of a failure were red, or were known by a name that is gone.
   std::uint64_t unnamed = before.runs - runs_with(before, Grade::passed) - runs_with(before, Grade::known);
   for (const std::string& name : were) {
-    if (are.contains(name)) continue;
-    result.changes.push_back(about(name) + "is no longer listed");
-    unnamed = std::min(before.runs, unnamed + runs_with(before, name));
+    if (!are.contains(name)) unnamed = std::min(before.runs, unnamed + runs_with(before, name));
   }
-  for (const std::string& name : are) {
-    const bool is_new = !were.contains(name);
-    const std::uint64_t was = is_new ? unnamed : runs_with(before, name), is = runs_with(now, name);
-    if (is_new) result.changes.push_back(about(name) + "is new");
-    if (!is_clearly_more(static_cast<double>(is), static_cast<double>(now.runs), static_cast<double>(was),
-                         static_cast<double>(before.runs)))
-      continue;
-    result.weakenings.push_back(about(name) + "occurred in " + (is_new && was > 0 ? "at most " : "") + std::to_string(was) + " of " +
-                                counted(before.runs, "run") + " before, in " + std::to_string(is) + " of " + std::to_string(now.runs) +
-                                " now");
+  for (const KnownRuns& seen : now.known) {
+    const bool is_new = !were.contains(seen.name);
+    const std::uint64_t was = is_new ? unnamed : runs_with(before, seen.name);
+    const double level = cases.levels.known / static_cast<double>(std::max(are.size(), now.known.size()));
+    if (!is_more_frequent({was, before.runs, before.seeds_per_start}, {seen.runs, now.runs, now.seeds_per_start}, level)) continue;
+    cases.regressed(about_known(seen.name) + "occurred in " + (is_new && was > 0 ? "at most " : "") + std::to_string(was) + " of " +
+                        counted(before.runs, "run") + " before, in " + std::to_string(seen.runs) + " of " + std::to_string(now.runs) +
+                        " now",
+                    {seen.first_seed});
   }
 }
 

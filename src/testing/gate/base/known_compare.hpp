@@ -4,9 +4,8 @@
 
 namespace clio::gate {
 
-/// Compares a case's known failures with those in the earlier gate (--base). A regression is added to `result.weakenings` if a known
-/// failure has become clearly more frequent, or if its `known` entry was edited to be broader. Added and removed entries are listed in
-/// `result.changes`. Precondition: both cases have runs.
-void compare_known(const CaseResult& before, const CaseResult& now, GateResult& result);
+/// Compares a case's `known` entries with those in the earlier gate (--base). An entry that was edited to be broader is added to
+/// `result.weakenings`. Added, removed and otherwise edited entries are listed in `result.changes`.
+void compare_known_entries(const CaseResult& before, const CaseResult& now, GateResult& result);
 
 }  // namespace clio::gate

@@ -55,7 +55,7 @@ class Reader {
     if (!subjects.is_array() || subjects.empty()) expected("subjects", subjects, "an array of at least one subject");
     for (std::size_t i = 0; i < subjects.size(); ++i) read_subject(subjects[i], "subjects[" + std::to_string(i) + "]");
     members.nothing_else();
-    config_.warnings = parts_without_effect(json_, config_.cases);
+    note_parts_without_effect(json_, config_);
     return std::move(config_);
   }
 
@@ -84,7 +84,6 @@ class Reader {
     shared_.limits.memory_mib = static_cast<std::size_t>(members.number("memory", 1, 1 << 24, static_cast<std::int64_t>(shared_.limits.memory_mib)));
     seconds("run", shared_.limits.run);
     seconds("shrink", shared_.limits.shrink);
-    seconds("shrink", shared_.shrink_of_processes);
     shared_.limits.shrinks_briefly = members.find("shrink") == nullptr;
     members.nothing_else();
   }

@@ -78,6 +78,7 @@ struct Config {
   bool stop_at_first = false;       ///< stop at the first failure; else collect all
   const std::atomic<bool>* interrupted = nullptr; ///< borrowed; as in Limits, for every decision
   std::vector<std::string> warnings = {};      ///< a sentence for each part of the configuration that has no effect
+  std::vector<std::string> untested = {};      ///< the names of those parts that prevent a pass
 };
 
 /// Reads a configuration. The error is one message: the member, what was found, what was expected (or the line, where the text is no JSON).

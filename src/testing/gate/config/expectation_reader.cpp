@@ -28,13 +28,18 @@ std::vector<const Model*> models_in(Members& subject, const std::string& member)
   return all;
 }
 
-/// A mutant promises nothing.
+/// A mutant that is expected to fail promises nothing.
 void take_promise(Members& subject, Case& one) {
   const bool is_named = subject.find("keeps") != nullptr;
   if (is_named && !one.is(kProtocol))
     expected(subject.path("keeps"), "promise", "a list of models; the value \"promise\" is allowed only for Clio's included protocols");
-  if (!one.is(kProtocol) || !one.of_store().options.mutant.empty()) return;
-  const store::Promise said = store::promise_of(run::FaultProfiles(one).of_seed(1).of_store());
+  if (!one.is(kProtocol)) return;
+  const nlohmann::ordered_json* const invariants = subject.find("invariants");
+  const bool has_to_fail = one.canary || subject.find("caught") != nullptr || (invariants != nullptr && *invariants == "broken");
+  if (has_to_fail && !one.of_store().options.mutant.empty()) return;
+  store::RunConfig original = run::FaultProfiles(one).of_seed(1).of_store();
+  original.options.mutant.clear();
+  const store::Promise said = store::promise_of(original);
   one.expect.keeps = models_called(said.keeps);
   if (is_named) one.expect.caught = models_called(said.caught);
   // Nobody has named eventual, so it must not fail a gate whose final reads may be missing, or too early on a busy machine.
@@ -66,17 +71,17 @@ void expect_final_reads(const Case& one) {
 void read_invariants(Members& subject, Case& one) {
   Expectation& expect = one.expect;
   const SourceTraits& source = traits_of(one.source());
-  const bool only_has_to_fail = source.has_invariants && !one.of_store().options.mutant.empty() && (one.canary || expect.keeps.empty());
-  expect.invariants = source.validates ? !one.canary : source.has_invariants && !only_has_to_fail;
+  const bool has_invariants = source.has_invariants || one.has_script_invariant();  // perhaps in a runtime that cannot check them
+  const bool only_has_to_fail = has_invariants && !one.of_store().options.mutant.empty() && (one.canary || expect.keeps.empty());
+  expect.invariants = source.validates ? !one.canary : has_invariants && !only_has_to_fail;
   expect.breaks_invariant = source.validates && one.canary && expect.caught.empty();
   const nlohmann::ordered_json* const said = subject.find("invariants");
   if (said == nullptr) return;
   expect.invariants = *said == true;
   expect.breaks_invariant = *said == "broken";
-  if (expect.breaks_invariant || (source.has_invariants && said->is_boolean())) return;
-  expected(
-      subject.path("invariants"), *said,
-      source.has_invariants ? "true, false or \"broken\"" : "\"broken\". Otherwise remove the field: server assertions are always checked");
+  if (expect.breaks_invariant || (has_invariants && said->is_boolean())) return;
+  expected(subject.path("invariants"), *said,
+           has_invariants ? "true, false or \"broken\"" : "\"broken\". Otherwise remove the field: server assertions are always checked");
 }
 
 void read_availability(Members& subject, Case& one) {

@@ -127,7 +127,6 @@ class SubjectReader {
       one.given.calibration = *calibration;
     }
     one.limits = shared_.limits;
-    if (!one.is(kProtocol)) one.limits.shrink = shared_.shrink_of_processes;
     if (const Json* const object = subject_.find("object"); object != nullptr && (!object->is_array() || !takes(one, "settings")))
       load_object(subject_.text("object"), subject_.path("object"), one);
     if (const std::string format = subject_.text("format"); !format.empty()) {

@@ -21,9 +21,6 @@ struct SharedBySubjects {
   NamedValues workloads = {}, faults = {};
   std::vector<std::string> path = {};
   TestLimits limits = {};
-  /// The time limit for shrinking runs of external programs, which take about a second each. It replaces `limits.shrink` for every subject
-  /// except the included store.
-  std::chrono::milliseconds shrink_of_processes{1'200'000};
 };
 
 /// Reads a subject and returns one case for each combination of its workloads and fault sets. Throws WrongMember.

@@ -8,7 +8,8 @@
 
 namespace clio::gate {
 
-/// Returns a warning for each part of a configuration that has no effect on any run. `cases` must have been read from `configuration`.
-[[nodiscard]] std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& configuration, const std::vector<Case>& cases);
+/// Adds a warning to `config` for each part of its `configuration` that has no effect on any run. A part that asks for faults, a workload
+/// or a check is also added to Config::untested.
+void note_parts_without_effect(const nlohmann::ordered_json& configuration, Config& config);
 
 }  // namespace clio::gate

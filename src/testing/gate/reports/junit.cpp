@@ -1,7 +1,10 @@
 // The gate's result as JUnit XML: a suite for each case, a test for each thing that is asked of it; what was not judged is an error. One
-// suite more says whether everything asked was run, and what a base has to say.
+// suite more says whether everything asked was run, and what a base has to say. A bug fails the first test that shows it. Further tests
+// that it breaks are skipped, and so is what a gate did not run because it stopped at the bug.
 //
 // Tested by tests/testing/gate/junit_test.cpp.
+
+#include <map>
 
 #include "src/testing/gate/reports/report_words.hpp"
 #include "src/analysis/report/junit_document.hpp"
@@ -30,12 +33,38 @@ std::string_view type_of(const Check& check) {
   return check.standing == CheckStanding::failed ? "not-caught" : "not-judged";
 }
 
-std::string test_of(const GateResult& result, const CaseResult& one, const Check& check, JUnitCounts& counts) {
+bool stopped_at_bug(const GateResult& result) { return result.interruption == kFirstFailure && exit_status_of(result) == ExitStatus::violated; }
+
+/// The test that each bug has failed, by the bug's subject and identity.
+using FailedTests = std::map<std::pair<std::string, std::string>, std::string>;
+
+/// Returns the earlier test that shows the bugs of this check, or "" if the check has a bug of its own.
+std::string earlier_test(const CaseResult& one, const Check& check, FailedTests& failed) {
+  std::string earlier;
+  bool has_own = false;
+  const std::string name = one.name + ": " + check.name;
+  for (const Failure* failure : check.failures) {
+    const std::string bug = failure->bug.empty() ? name : failure->bug;
+    const auto [first, is_new] = failed.try_emplace({one.subject, bug}, name);
+    has_own = has_own || is_new;
+    earlier = first->second;
+  }
+  return has_own ? "" : earlier;
+}
+
+std::string test_of(const GateResult& result, const CaseResult& one, const Check& check, FailedTests& failed_tests, JUnitCounts& counts) {
   ++counts.tests;
   if (check.standing == CheckStanding::met) return junit_case(one.name, check.name, {}, {});
+  const auto skipped = [&](const std::string& why) {
+    ++counts.skipped;
+    return junit_case(one.name, check.name, {}, junit_element("skipped", "", why));
+  };
+  const bool failed = check.standing == CheckStanding::failed;
+  if (!failed && check.failures.empty() && stopped_at_bug(result)) return skipped(check.message);
+  if (const std::string earlier = failed ? earlier_test(one, check, failed_tests) : ""; !earlier.empty())
+    return skipped(check.message + "; the same bug fails the test \"" + earlier + "\"");
   std::string text;
   for (const Failure* failure : check.failures) text += (text.empty() ? "" : "\n") + failure_message(result, *failure);
-  const bool failed = check.standing == CheckStanding::failed;
   ++(failed ? counts.failures : counts.errors);
   return junit_case(one.name, check.name, {}, junit_element(failed ? "failure" : "error", type_of(check), check.message, text));
 }
@@ -57,7 +86,13 @@ std::string whole(const GateResult& result) {
   const std::string suite = result.name.empty() ? "gate" : result.name;
   ++counts.tests;
   std::string body;
-  if (result.interrupted || result.cases.empty()) {
+  if (!result.untested.empty()) {
+    ++counts.errors;
+    body = junit_element("error", "not-judged", untested_text(result));
+  } else if (stopped_at_bug(result)) {
+    ++counts.skipped;
+    body = junit_element("skipped", "", "the gate stopped at the first failure");
+  } else if (result.interrupted || result.cases.empty()) {
     ++counts.errors;
     body = junit_element("error", result.cases.empty() ? "nothing-judged" : "interrupted", conclusion(result));
   }
@@ -81,10 +116,11 @@ std::string whole(const GateResult& result) {
 
 std::string junit_report(const GateResult& result) {
   std::string suites = whole(result);
+  FailedTests failed;
   for (const CaseResult& one : result.cases) {
     JUnitCounts counts;
     std::string tests;
-    for (const Check& check : checks_of(one)) tests += test_of(result, one, check, counts);
+    for (const Check& check : checks_of(one)) tests += test_of(result, one, check, failed, counts);
     for (const KnownRuns& seen : one.known) {  // as test runners report an expected failure
       ++counts.tests, ++counts.skipped;
       tests += junit_case(one.name, "known failure " + seen.name, {}, junit_element("skipped", "", "known failure " + known_text(result, one, seen)));

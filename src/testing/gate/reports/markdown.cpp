@@ -166,11 +166,13 @@ std::string markdown_report(const GateResult& result) {
     for (const Warning& warning : one.warnings) warnings.push_back("in " + one.name + ": " + warning.text);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back("in " + one.name + ": " + complaint);
   }
-  text += markdown_list("Calibration", calibration_lines(result)) + markdown_list("Tested", tested_lines(result)) + markdown_list("Not tested", untried_lines(result)) + markdown_list("Warnings", warnings_of(result)) + markdown_list("Weaker than the base", result.weakenings) + markdown_list("Why the gate fails", complaints) + markdown_list("Bugs", bug_lines(result)) + markdown_list("Known failures", known_lines(result)) + markdown_list("Known entries that suppressed several different failures", excused_lines(result)) + markdown_list("Warnings from reading the histories", warnings) + cases_markdown(result) +
-          canaries_markdown(result) + markdown_list("Stable latencies, averaged over the runs", stable_latencies(result)) + markdown_list("Least staleness bound, and the stalest read", stalest_reads(result));
   for (const CaseResult& one : result.cases) {
     for (const Failure* failure : distinct_failures_of(one)) text += failure_section(result, one, *failure);
   }
+  text += markdown_list("Why the gate fails", complaints) + markdown_list("Weaker than the base", result.weakenings) + markdown_list("Bugs", bug_lines(result));
+  text += markdown_list("Calibration", calibration_lines(result)) + markdown_list("Tested", tested_lines(result)) + markdown_list("Not tested", untried_lines(result)) + markdown_list("Warnings", warnings_of(result));
+  text += markdown_list("Known failures", known_lines(result)) + markdown_list("Known entries that suppressed several different failures", excused_lines(result)) + markdown_list("Warnings from reading the histories", warnings);
+  text += cases_markdown(result) + canaries_markdown(result) + markdown_list("Stable latencies, averaged over the runs", stable_latencies(result)) + markdown_list("Least staleness bound, and the stalest read", stalest_reads(result));
   return text + markdown_list("Changed against the base", result.changes);
 }
 

@@ -180,6 +180,10 @@ std::vector<std::string> tested_lines(const GateResult& result) {
   return exit_status_of(result) == ExitStatus::holds ? lines : std::vector<std::string>();
 }
 
+std::string untested_text(const GateResult& result) {
+  return "no run tested " + listed(result.untested, "or") + "; use or remove " + (result.untested.size() == 1 ? "that part" : "those parts") + " of the configuration";
+}
+
 std::string conclusion(const GateResult& result) {
   std::uint64_t violated = 0, open = 0;
   for (const CaseResult& one : result.cases) {
@@ -199,6 +203,7 @@ std::string conclusion(const GateResult& result) {
   if (violated > 0) why.push_back(std::to_string(violated) + " of " + counted(result.cases.size(), "case") + " failed");
   if (open > 0) why.push_back(counted(open, "case") + " inconclusive");
   if (!result.weakenings.empty()) why.push_back(counted(result.weakenings.size(), "regression") + " against the base");
+  if (!result.untested.empty()) why.push_back(untested_text(result));
   const std::string interruption = "interrupted" + (result.interruption.empty() ? "" : " by " + result.interruption);
   const std::string end = why.empty() ? "" : result.interruption == kFirstFailure ? "; stopped at the first failure" : result.interrupted ? "; " + interruption : "";
   if (result.interrupted && why.empty()) why.push_back(interruption);

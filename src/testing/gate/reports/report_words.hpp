@@ -11,6 +11,8 @@ namespace clio::gate {
 
 /// "passed: 7 cases, 700 runs", "FAILED: 2 of 7 cases: 1 violated, 1 not judged; interrupted by SIGINT".
 [[nodiscard]] std::string conclusion(const GateResult& result);
+/// Names the parts of the configuration that prevent a pass. Precondition: there is one.
+[[nodiscard]] std::string untested_text(const GateResult& result);
 /// "gossip: median 310 ms, greatest 520 ms" for each case that has stable latencies.
 [[nodiscard]] std::vector<std::string> stable_latencies(const GateResult& result);
 /// "seeds 1 to 100", "seeds from 1 on for 60.0 s".

@@ -115,6 +115,7 @@ class Report {
     }
     for (std::size_t i = 0; i < gate_.weakenings.size(); ++i)
       add("weakened", gate_.weakenings[i], 0, "weakened: " + (i < gate_.weakened_cases.size() ? gate_.weakened_cases[i] : ""));
+    if (!gate_.untested.empty()) add("not-judged", untested_text(gate_), 0, "untested");
     const ExitStatus outcome = exit_status_of(gate_);
     Json invocation{{"executionSuccessful", !gate_.interrupted && outcome != ExitStatus::internal && outcome != ExitStatus::unusable},
                     {"exitCode", exit_status(outcome)}};

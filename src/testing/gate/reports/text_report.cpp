@@ -167,14 +167,15 @@ std::string full_report(const GateResult& result, std::size_t width, const Palet
                      seeds_text(result.seeds) + ", " + counted(result.runs, "run") + " in " +
                      duration_text(std::chrono::milliseconds(result.elapsed_ms));
   if (!result.program.empty()) text += ", " + printable(result.program);
-  text += "\n" + cases_table(result, width, palette, Detail::all) + canaries_table(result, width, palette, Detail::all) +
-          list("stable latencies, averaged over the runs:", stable_latencies(result), width) +
-          list("least staleness bound, and the stalest read:", stalest_reads(result), width);
+  text += "\n";
   std::vector<std::string> complaints;
   for (const CaseResult& one : result.cases) {
     for (const Failure* failure : distinct_failures_of(one)) text += failure_text(result, one, *failure, width, palette);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back(one.name + ": " + complaint);
   }
+  text += cases_table(result, width, palette, Detail::all) + canaries_table(result, width, palette, Detail::all) +
+          list("stable latencies, averaged over the runs:", stable_latencies(result), width) +
+          list("least staleness bound, and the stalest read:", stalest_reads(result), width);
   if (caught == Caught::shown) text += caught_runs(result, width, palette);
   return text + list("warnings:", warnings_of(result), width) + list("warnings from reading the histories:", reading_warnings(result), width) +
          list("known failures:", known_lines(result), width) + list("known entries that suppressed several different failures:", excused_lines(result), width) +
@@ -192,9 +193,12 @@ std::string brief_report(const GateResult& result, std::size_t width, const Pale
     text += bugs_text(result, one, rerun, width, palette);
     summaries += case_summary_text(result, one, width, palette);
   }
+  const bool shows_bug = !text.empty();
+  text += list("weaker than the base:", result.weakenings, width);
   if (!has_one_case) text += cases_table(result, width, palette, Detail::brief) + canaries_table(result, width, palette, Detail::brief);
   if (caught == Caught::shown) text += caught_runs(result, width, palette);
-  text += list("known entries that suppressed several different failures:", excused_lines(result), width) + against_base(result, width);
+  text += list("known entries that suppressed several different failures:", excused_lines(result), width);
+  if (!shows_bug || !rerun.has_summary) text += list("changed against the base:", result.changes, width);  // the list would push the bug off the screen
   for (const std::vector<std::string>& all : {warnings_of(result), reading_warnings(result)}) {
     for (const std::string& warning : all) warnings += hanging("warning: " + printable(warning), width, 2) + "\n";
   }
@@ -202,6 +206,7 @@ std::string brief_report(const GateResult& result, std::size_t width, const Pale
     text += "\n" + passed_gate_text(result, rerun, width, palette) + warnings;
   } else {
     const auto has_entries = [](const CaseResult& one) { return std::ranges::any_of(one.failures, [](const Failure& failure) { return !failure.entries.empty(); }); };
+    if (rerun.has_summary && shows_bug && !result.changes.empty()) summaries += "  changes against the base: " + printable(folder_of(result, {.folder = "summary.md"})) + "\n";
     if (rerun.has_summary && std::ranges::any_of(result.cases, has_entries)) summaries += "  details, and how to suppress a known bug: " + printable(folder_of(result, {.folder = "summary.md"})) + "\n";
     text += "\n" + warnings + summaries + last_line(result, conclusion(result), width, palette).substr(1);
   }

@@ -116,6 +116,7 @@ Evidence::Evidence(const fs::path& parent, std::string_view configuration, const
   if (const fs::file_type type = fs::symlink_status(latest, unknown).type(); type != fs::file_type::not_found && type != fs::file_type::symlink && type != fs::file_type::none)
     throw UnwritableEvidence(latest.string() + " exists and is not a link to a gate's latest results, so Clio will not replace it; choose another output directory, or move \"latest\" elsewhere");
   make_folder(parent);
+  if (parent.filename() == "clio-gate") std::ofstream(parent / ".gitignore", std::ios::noreplace) << "*\n";  // other names may be meant for git
   const std::string now = timestamp();
   for (int i = 1; folder_.empty(); ++i) {
     const fs::path folder = parent / (i == 1 ? now : now + "-" + std::to_string(i));

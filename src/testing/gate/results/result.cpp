@@ -109,14 +109,16 @@ std::uint64_t Bug::clean_starts(std::uint64_t all) const {
 
 ExitStatus exit_status_of(const GateResult& result) {
   if (result.cases.empty()) return ExitStatus::unusable;
-  ExitStatus outcome = result.interrupted ? ExitStatus::undecided : ExitStatus::holds;
+  ExitStatus outcome = result.interrupted || !result.untested.empty() ? ExitStatus::undecided : ExitStatus::holds;
   if (!result.weakenings.empty()) outcome = worse(outcome, ExitStatus::violated);
   for (const CaseResult& one : result.cases) outcome = worse(outcome, exit_status_of(one));
   return outcome;
 }
 
 CaseResult blank_result(const Case& one) {
-  const run::Subject::Description described = one.runs->describe(std::nullopt);
+  run::Subject::Description described = one.runs->describe(std::nullopt);
+  if (!one.simulated() && one.has_script_invariant() && one.expect.invariants)
+    described.remarks.push_back({"invariant-not-called", R"(only the simulator calls the script's invariant(); set "runtime" to "sim", or "invariants" to false)"});
   return {.name = one.name(), .subject = one.subject, .workload = one.workload, .faults = one.faults, .source = one.source(), .canary = one.canary, .line = one.line,
           .options = described.command + described.options, .expect = one.expect, .simulated_servers = one.simulated_servers(), .remarks = described.remarks,
           .scale_us = static_cast<std::uint64_t>(described.scale), .seeds_per_start = one.given.seeds_per_start,

@@ -3,6 +3,7 @@
 #include <array>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -45,6 +46,7 @@ struct RunFigures {
   std::array<std::uint64_t, 3> latency_us = {};  ///< usual_percentiles(); 0 if nothing was answered
   StableLatencies stable = {};
   std::optional<AnomalousReads> anomalous = {};  ///< as in Run
+  std::optional<std::uint64_t> staleness_us = {};  ///< its least bound, if that is exact and has a unit
   bool operator==(const RunFigures&) const = default;
 };
 
@@ -201,6 +203,7 @@ struct GateResult {
   std::vector<std::string> changes;         ///< against the base: what has changed otherwise
   std::string project = {};                 ///< where it ran, if `folder` is absolute and so does not tell
   std::vector<std::string> warnings = {};   ///< the parts of the configuration that had no effect
+  std::vector<std::string> untested = {};   ///< as in Config
   bool operator==(const GateResult&) const = default;
 };
 
@@ -218,14 +221,17 @@ inline constexpr int kResultSchema = 1;
 struct Tolerances {
   double latency = 0.10, availability = 0.01, messages = 0.05, staleness = 0.10, anomalous_reads = 0.10;  ///< relative, but for availability
 };
-/// Sets `result` against an earlier one over the same seeds: fills in weakenings and changes, which it empties first. Weakenings are: a seed whose
-/// run is less strong than before; a model violated that never was; an expectation no longer met or no longer asked; a figure
-/// that is worse (figures_compare.hpp); a kind of fault or a case that is gone; no seed in common.
-/// A staleness bound that has grown and a lost
-/// eventual are weakenings only for a case that keeps the model (docs/gate.md). The opposite of each, and a case that is new, is a change. Where the seeds are
-/// not the same, this is said, and runs are compared under the common ones. Precondition: the seeds of a case are consecutive.
-/// Maelstrom subjects fail only on their expectations, on their figures, and on what maelstrom_compare.hpp finds.
-void compare_to_base(GateResult& result, const GateResult& base, const Tolerances& tolerances = {});
+/// The run that shows a regression.
+struct ShownBy {
+  std::uint64_t seed = 0;
+  const Model* model = nullptr;  ///< that it violates; null if the regression is not about a model
+};
+/// Saves a run, and returns its folder as in Failure.
+using SaveRun = std::function<std::string(const CaseResult&, const ShownBy&)>;
+/// Compares `result` with an earlier one, and replaces its weakenings and changes (docs/gate.md). A weakening is something that the gate no
+/// longer asks for, a significant regression (base/case_comparison.hpp), or the lack of a common seed. Other differences are changes.
+/// The runs of an interrupted gate are not compared. Precondition: the seeds of a case are consecutive.
+void compare_to_base(GateResult& result, const GateResult& base, const Tolerances& tolerances = {}, const SaveRun& save = {});
 
 // Reports.
 /// Whether a report tells the runs that caught the canaries.

@@ -143,6 +143,7 @@ static void fields(JsonFields& json, RunFigures& run) {
   json.optional("stable_median_ms", run.stable.median_ms, run.stable.runs > 0);
   json.optional("stable_greatest_ms", run.stable.greatest_ms, run.stable.runs > 0);
   json.optional("anomalous", run.anomalous);
+  json.optional("staleness_us", run.staleness_us);
 }
 
 static void fields(JsonFields& json, KnownRuns& seen) {
@@ -249,6 +250,7 @@ static void fields(JsonFields& json, GateResult& result) {
   json.required("changes", result.changes);
   json.optional("warnings", result.warnings);
   if (!result.warnings.empty()) json.derived("warning_codes", [&] { return std::vector<std::string>(result.warnings.size(), "no-effect"); });
+  json.optional("untested", result.untested);
   json.optional("project", result.project);
 }
 

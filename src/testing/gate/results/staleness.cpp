@@ -65,6 +65,11 @@ std::optional<double> bound_ratio(const std::string& before, const std::string& 
   return size_of(is) / size_of(was);
 }
 
+std::optional<std::uint64_t> microseconds_of(const std::optional<LeastBound>& least) {
+  if (!least || least->kind != LeastBound::Kind::exact) return std::nullopt;
+  return bound_ratio("1us", least->bound).transform([](double ratio) { return static_cast<std::uint64_t>(std::llround(ratio)); });
+}
+
 std::string bound_text(const LeastBound& least) {
   if (least.kind == LeastBound::Kind::none) return "no bound";
   const bool is_lower = least.kind == LeastBound::Kind::at_least;

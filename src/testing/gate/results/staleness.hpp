@@ -35,6 +35,9 @@ void add_run(std::optional<LeastBound>& all, const LeastBound& run);
 /// `nullopt` if only one of them has a unit. Precondition: duration_of() accepts both.
 [[nodiscard]] std::optional<double> bound_ratio(const std::string& before, const std::string& now);
 
+/// Returns the bound in microseconds, or `nullopt` if it is missing, is not exact or has no unit.
+[[nodiscard]] std::optional<std::uint64_t> microseconds_of(const std::optional<LeastBound>& least);
+
 /// Returns a text such as "12.5ms", "at least 12.5ms" or "no bound".
 [[nodiscard]] std::string bound_text(const LeastBound& least);
 /// Like bound_text(), but a bound other than 0 is followed by the stalest read: "12.5ms (seed 7, P2 R(k0)5, op 31)".

@@ -1,0 +1,97 @@
+// Any change of a store moves its messages in time, so each figure of each run moves. If the change is harmless, a run is as likely to get
+// better as to get worse. Wilcoxon's signed-rank test (1945) assumes nothing else, which matters because a percentile jumps between
+// distant values. With n runs, it cannot show a probability below 2^-n.
+//
+// Fewer runs get a t-test. That test is too confident if all runs make the same jump. A figure is at its lower value in the base and at its
+// higher value now with a probability of at most 1/4, so no probability below 4^-n is accepted from it.
+//
+// Runs that share a cluster start may move together, so each start counts as one run. The usual 24 seeds have only three starts, which no
+// test could decide. With so few, the runs are tested, provided that the starts differ little, beside the runs or beside the growth.
+// Frequencies are compared with Fisher's exact test, as if all runs of a start had the same result.
+//
+// Tested by tests/testing/gate/false_alarms_test.cpp.
+#include "src/testing/gate/base/significance.hpp"
+
+#include <algorithm>
+#include <boost/math/distributions/hypergeometric.hpp>
+#include <boost/math/distributions/students_t.hpp>
+#include <cmath>
+#include <map>
+#include <numeric>
+
+namespace clio::gate {
+namespace {
+
+double mean_of(const std::vector<double>& values) {
+  return std::accumulate(values.begin(), values.end(), 0.0) / static_cast<double>(values.size());
+}
+
+double signed_rank_probability(std::vector<double> values) {
+  constexpr std::size_t kExactMax = 100;
+  std::erase(values, 0.0);
+  std::ranges::stable_sort(values, {}, [](double value) { return std::abs(value); });
+  std::size_t negative = 0;  // the sum of their ranks
+  for (std::size_t i = 0; i < values.size(); ++i) negative += values[i] < 0 ? i + 1 : 0;
+  const auto n = static_cast<double>(values.size());
+  if (values.size() > kExactMax)  // the normal distribution has the heavier tail
+    return std::erfc((n * (n + 1) / 4 - static_cast<double>(negative) - 0.5) / std::sqrt(n * (n + 1) * (2 * n + 1) / 12)) / 2;
+  std::vector<double> ways(negative + 1);  // to choose ranks with each sum
+  ways[0] = 1;
+  for (std::size_t rank = 1; rank <= values.size(); ++rank) {
+    for (std::size_t sum = negative; sum >= rank; --sum) ways[sum] += ways[sum - rank];
+  }
+  return std::accumulate(ways.begin(), ways.end(), 0.0) / std::exp2(n);
+}
+
+/// Of the mean. Precondition: there are two values or more.
+double standard_error_of(const std::vector<double>& values) {
+  const double mean = mean_of(values), n = static_cast<double>(values.size());
+  double squares = 0;
+  for (const double value : values) squares += (value - mean) * (value - mean);
+  return std::sqrt(squares / (n - 1) / n);
+}
+
+double t_test_probability(const std::vector<double>& values) {
+  const double mean = mean_of(values), error = standard_error_of(values);
+  if (error == 0) return mean > 0 ? 0 : 1;
+  return cdf(complement(boost::math::students_t(static_cast<double>(values.size() - 1)), mean / error));
+}
+
+double same_jump_probability(std::size_t runs) { return std::exp2(-2 * static_cast<double>(runs)); }
+
+bool have_grown(const std::vector<double>& values, const GrowthTest& test) {
+  constexpr double kRoom = 100;  // so that a few runs may get better
+  constexpr std::size_t kRunsMin = 4;
+  if (values.size() < kRunsMin) return false;
+  if (std::exp2(-static_cast<double>(values.size())) * kRoom <= test.level) return signed_rank_probability(values) <= test.level;
+  const bool may_be_a_jump = same_jump_probability(values.size()) > test.level && std::ranges::min(values) < test.gross;
+  return !may_be_a_jump && t_test_probability(values) <= test.level;
+}
+
+}  // namespace
+
+bool is_significant(const std::vector<Growth>& growths, const GrowthTest& test) {
+  constexpr double kLevelOfFewStarts = 0.002;
+  constexpr double kAlike = 1.8;  // three starts of independent runs differ more in 2 % of all gates
+  constexpr std::size_t kStartsMin = 3;
+  std::vector<double> of_runs, of_starts;
+  std::map<std::uint64_t, std::vector<double>> by_start;
+  for (const Growth& growth : growths) {
+    of_runs.push_back(growth.by);
+    by_start[growth.start].push_back(growth.by);
+  }
+  for (const auto& [start, values] : by_start) of_starts.push_back(mean_of(values));
+  if (same_jump_probability(of_starts.size()) <= test.level) return have_grown(of_starts, test);
+  if (of_starts.size() < kStartsMin || !have_grown(of_runs, test)) return false;
+  return standard_error_of(of_starts) <= kAlike * standard_error_of(of_runs) || t_test_probability(of_starts) <= kLevelOfFewStarts;
+}
+
+bool is_more_frequent(const Frequency& before, const Frequency& now, double level) {
+  const std::uint64_t group = std::max(before.seeds_per_start, now.seeds_per_start);
+  const auto starts = [&](std::uint64_t runs) { return static_cast<unsigned>((runs + group - 1) / group); };
+  const unsigned was = starts(before.runs), is = starts(now.runs), all = starts(before.of) + starts(now.of);
+  if (is == 0 || was >= starts(before.of) || is > starts(now.of)) return false;
+  return cdf(complement(boost::math::hypergeometric(was + is, starts(now.of), all), is - 1)) <= level;
+}
+
+}  // namespace clio::gate
