@@ -27,8 +27,9 @@ std::vector<std::string> Api::rules_for(Meaning meaning) const {
 
 void expect_valid(const Api& api, Rules rules, const std::function<std::string(const std::string& field)>& spelt) {
   for (const auto& [name, kind] : {std::pair("write", Kind::write), {"read", Kind::read}, {"cas", Kind::cas}}) {
-    const std::string& text = template_for(api, kind);
-    if (const auto expectation = text.empty() ? std::nullopt : lack_of_template(api, kind)) expected(spelt(name), text, *expectation);
+    const std::string text = template_for(api, kind);
+    if (const auto expectation = text.empty() ? std::nullopt : lack_of_template(api, kind))
+      expected(spelt(name), secrets_of_requests(api).hidden_in_command(text), *expectation);
   }
   for (const std::string& header : api.headers) {
     if (api.protocol != Protocol::http) throw WrongMember{spelt("headers") + " is only allowed with the protocol \"http\""};
@@ -48,7 +49,7 @@ void expect_valid(const Api& api, Rules rules, const std::function<std::string(c
       throw WrongMember{spelt(name_of(meaning)) + " is missing; a gate does not learn response patterns, so run 'clio try' to learn them"};
   }
   for (const std::string& rule : api.rules_for(Meaning::value)) {
-    if (std::ranges::count_if(tokens_of(rule), &Token::is_value) != 1)
+    if (std::ranges::count_if(tokens_of(with_variables(rule)), &Token::is_value) != 1)
       expected(spelt("value"), rule, "a pattern with exactly one {value} or {value64}");
   }
 }

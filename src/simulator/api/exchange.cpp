@@ -12,8 +12,6 @@
 #include "base/sockets/timed_socket.hpp"
 #include "src/simulator/api/response_fields.hpp"
 #include "src/simulator/runtime/client_process.hpp"
-#include "src/support/text/request_text.hpp"
-#include "src/support/text/secrets.hpp"
 
 namespace clio::api {
 namespace {
@@ -101,14 +99,8 @@ Response send_request(const Api& api, const Request& request, const Target& targ
                       const Silence& silence) {
   const std::optional<std::string> sent = bytes_of(api, request, target);
   if (!sent) return {State::unsent, "the lines protocol does not support a key with a space or a control character"};
-  Response response = api.protocol == Protocol::command ? with_fields_set_aside(run_command(*sent, timeout), api, request.kind)
-                                                        : exchange(api, request.kind, *sent, target.address(), timeout, silence);
-  // A response may repeat the value of a variable, and may become a rule in a saved gate.
-  Secrets variables;
-  for (const auto& [name, value] : variables_in(template_for(api, request.kind) + joined(api.headers, "")))
-    variables.add_value(value.value_or(""));
-  for (std::string* text : {&response.text, &response.without_errors}) *text = variables.hidden_in(std::move(*text));
-  return response;
+  return api.protocol == Protocol::command ? with_fields_set_aside(run_command(*sent, timeout), api, request.kind)
+                                           : exchange(api, request.kind, *sent, target.address(), timeout, silence);
 }
 
 }  // namespace clio::api

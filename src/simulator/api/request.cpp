@@ -10,7 +10,6 @@
 
 #include "base/json/shallow_json.hpp"
 #include "base/text/percent.hpp"
-#include "base/text/shell_word.hpp"
 #include "src/support/text/regex.hpp"
 #include "src/support/text/replace_all.hpp"
 #include "src/support/text/request_text.hpp"
@@ -76,22 +75,6 @@ std::string filled(std::string text, const Api& api, const Request& request, Enc
   });
 }
 
-/// Returns the quotation mark that is open at the end of this part of a shell command, or "".
-std::string open_quote(const std::string& command) {
-  char open = 0;
-  for (std::size_t i = 0; i < command.size(); ++i) {
-    const char c = command[i];
-    if (c == '\\' && open != '\'') {
-      ++i;
-    } else if (c == open) {
-      open = 0;
-    } else if (open == 0 && (c == '\'' || c == '"')) {
-      open = c;
-    }
-  }
-  return open == 0 ? "" : std::string(1, open);
-}
-
 std::string command_line(const Api& api, const Request& request, const Target& target) {
   const std::string& address = target.address();
   Placeholders values = placeholders_of(api, request);
@@ -99,11 +82,10 @@ std::string command_line(const Api& api, const Request& request, const Target& t
   values["{host}"] = address.substr(0, address.rfind(':'));
   values["{port}"] = address.substr(address.rfind(':') + 1);
   values["{addresses}"] = api.reads == Readers::sticky ? address : joined(target.addresses, ",");
-  return filled_with(template_for(api, request.kind), values,
-                     [](const std::string& before, const std::string&, const std::string& inserted) {
-                       const std::string word = shell_quoted(inserted);
-                       return word == inserted ? word : open_quote(before) + word + open_quote(before);
-                     });
+  const auto as_one_word = [](const std::string& before, const std::string&, const std::string& value) {
+    return quoted_after(before, value);
+  };
+  return filled_with(template_for(api, request.kind), values, as_one_word);
 }
 
 struct HttpTemplate {
@@ -153,7 +135,7 @@ std::string http_request(const Api& api, const Request& request, const std::stri
                                 : parts.has_form() ? "application/x-www-form-urlencoded"
                                                    : "text/plain");
   if (!body.empty() || parts.method != "GET") add_default("Content-Length", std::to_string(body.size()));
-  for (const std::string& header : api.headers) head += header_line(header, api, request);
+  for (const std::string& header : api.headers) head += header_line(with_raw_variables(header), api, request);
   return head + "\r\n" + body;
 }
 
@@ -197,12 +179,18 @@ std::string base64_of(std::string_view bytes) {
   return text;
 }
 
-const std::string& template_for(const Api& api, Kind kind) {
-  return kind == Kind::write ? api.write : kind == Kind::cas ? api.cas : api.read;
+std::string template_for(const Api& api, Kind kind) {
+  return with_raw_variables(kind == Kind::write ? api.write : kind == Kind::cas ? api.cas : api.read);
+}
+
+Secrets secrets_of_requests(const Api& api) {
+  return Secrets(
+      nlohmann::json{{"templates", {{"write", api.write}, {"read", api.read}, {"cas", api.cas}}}, {"headers", api.headers}}.dump());
 }
 
 std::optional<std::string> lack_of_template(const Api& api, Kind kind) {
-  const std::string& text = template_for(api, kind);
+  std::string text = template_for(api, kind);
+  replace_all(text, std::string(Secrets::kHidden), "0");  // a saved configuration has it in place of a number too
   std::string with_headers = text;
   for (const std::string& header : api.headers) with_headers += header;
   for (const auto& [name, is_needed] :

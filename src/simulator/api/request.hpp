@@ -8,6 +8,7 @@
 
 #include "checker/history/history.hpp"
 #include "src/simulator/api/api.hpp"
+#include "src/support/text/secrets.hpp"
 
 namespace clio::api {
 
@@ -37,7 +38,10 @@ struct Target {
 /// Returns the node's name as in reports, or "" if its address does not say which node it belongs to.
 [[nodiscard]] std::string name_of_node(const Api& api, const Target& target);
 [[nodiscard]] std::string base64_of(std::string_view bytes);
-[[nodiscard]] const std::string& template_for(const Api& api, Kind kind);
+/// Its placeholders {env.NAME:raw} are already filled in.
+[[nodiscard]] std::string template_for(const Api& api, Kind kind);
+/// Returns the secrets of the templates and headers, which a response may repeat.
+[[nodiscard]] Secrets secrets_of_requests(const Api& api);
 /// Returns nullopt if the request template for `kind` is valid. Otherwise returns what was expected, such as "a template with {key}".
 [[nodiscard]] std::optional<std::string> lack_of_template(const Api& api, Kind kind);
 /// True if the template for `kind`, or a header, contains {token}.

@@ -5,6 +5,7 @@
 
 #include "src/simulator/api/resemblance.hpp"
 #include "src/simulator/run/coverage.hpp"
+#include "src/support/text/request_text.hpp"
 
 namespace clio::api {
 namespace {
@@ -20,17 +21,32 @@ std::string suggested_rule(const Tokens& response) {
   return pattern_text(std::move(pattern), kSuggestedLengthMax);
 }
 
+/// Messages show *** in place of a secret, and users copy rules from them. So each *** stands for any secret of the requests.
+std::vector<std::string> spellings_of(const std::string& rule, const Secrets& secrets) {
+  constexpr std::size_t kSpellingsMax = 500;
+  std::vector<std::string> all{with_variables(rule)};
+  for (std::size_t i = 0; i < all.size() && all.size() < kSpellingsMax; ++i) {
+    const std::size_t at = all[i].find(Secrets::kHidden);
+    if (at == std::string::npos) continue;
+    for (const std::string& value : secrets.values()) all.push_back(std::string(all[i]).replace(at, Secrets::kHidden.size(), value));
+  }
+  return all;
+}
+
 }  // namespace
 
 RuleSet::RuleSet(const Api& api) : protocol_(api.protocol) {
   using enum Meaning;
+  const Secrets secrets = secrets_of_requests(api);
   const std::map<Kind, std::vector<Meaning>> meanings{{Kind::write, {unknown, acknowledged, wrong_node, rejected}},
                                                       {Kind::read, {unknown, value, missing, wrong_node, rejected}},
                                                       {Kind::cas, {unknown, swapped, mismatch, wrong_node, rejected}}};
   for (const auto& [kind, in_order] : meanings) {
     std::vector<Rule>& rules = rules_[kind];
     for (const Meaning meaning : in_order) {
-      for (const std::string& pattern : api.rules_for(meaning)) rules.push_back({meaning, tokens_of(pattern)});
+      for (const std::string& pattern : api.rules_for(meaning)) {
+        for (const std::string& spelling : spellings_of(pattern, secrets)) rules.push_back({meaning, tokens_of(spelling)});
+      }
     }
   }
 }

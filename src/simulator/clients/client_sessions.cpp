@@ -150,7 +150,7 @@ void ClientSessions::ask(std::size_t place, ClientRequestLine request,
 void ClientSessions::note_failure(std::size_t place, const ClientRequestLine& request, const ClientAnswerLine& answer) {
   count_reason(answer.status, answer.why.empty() ? "the client gave no \"why\"" : answer.why);
   if (answer.why.empty()) return;
-  const std::string reason = std::string(name_of(answer.status)) + ", " + Value(answer.why.substr(0, 100)).to_json();
+  const std::string reason = std::string(name_of(answer.status)) + ", " + Value(shortened(answer.why, 100)).to_json();
   // Where Clio breaks the servers, many operations fail for one reason.
   if (hooks_.healed && (result_.notes.size() == ClientRunResult::kNotesMax || !noted_reasons_.insert(reason).second))
     ++result_.notes_left_out;

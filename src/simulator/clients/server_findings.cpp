@@ -69,7 +69,7 @@ std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_s
   const std::size_t end = made.unavailable.find('\n');
   run::Finding lack{.grade = run::Grade::not_available, .what = "the servers did not recover: " + shown(made.unavailable.substr(0, end))};
   if (made.majority_stalled) {
-    lack.code = "the majority does not serve", lack.what = made.unavailable;
+    lack.code = "the majority does not serve", lack.what = shown(made.unavailable);
   } else if (made.lacks_node) {
     lack.code = run::kNotBack, lack.what = shown(made.unavailable);
     lack.remark = "If your store is not meant to accept updates while a minority of its nodes is paused, set \"rejoin\" to \"no\".";

@@ -11,12 +11,15 @@
 
 #include "base/text/terminal_escapes.hpp"
 #include "src/simulator/runtime/crash_reason.hpp"
+#include "src/support/text/replace_all.hpp"
+#include "src/support/text/secrets.hpp"
 
 namespace clio {
 namespace {
 
 /// As plain text such a pattern would match nothing, and every run would pass.
-bool looks_like_expression(const std::string& pattern) {
+bool looks_like_expression(std::string pattern) {
+  replace_all(pattern, std::string(Secrets::kHidden), "secret");  // as in a saved configuration
   constexpr std::string_view kSigns[] = {".*", ".+", "|", "\\", "[0-9", "[a-z", "[A-Z", "[^", "(?"};
   return pattern.starts_with('^') || pattern.ends_with('$') || pattern.starts_with('*') || pattern.ends_with('*') ||
          std::any_of(std::begin(kSigns), std::end(kSigns), [&](std::string_view sign) { return pattern.find(sign) != std::string::npos; });

@@ -14,6 +14,7 @@
 #include "src/simulator/runtime/command_output.hpp"
 #include "src/simulator/scenario/deal.hpp"
 #include "src/simulator/servers/server_file.hpp"
+#include "src/support/text/secrets.hpp"
 
 namespace clio {
 
@@ -65,7 +66,10 @@ Result<run::Choices, std::string> Launch::choose(const run::Scenario& scenario) 
   for (Choice& choice : choices) {
     choice.chosen = scenario.choices ? 0 : run::dealt(choice.name, scenario.seed_of_start() - 1, choice.values.size());
     if (auto given = asked.extract(choice.name)) {  // it need not be among those of the file
-      choice.chosen = choice.values.size();
+      // A scenario lists only values other than the first, and has *** in place of their secrets.
+      const auto is_meant = [&](const std::string& value) { return may_hide(given.mapped(), value); };
+      const auto meant = std::find_if(choice.values.begin() + 1, choice.values.end(), is_meant);
+      choice.chosen = static_cast<std::size_t>(meant - choice.values.begin());
       choice.values.push_back(std::move(given.mapped()));
     }
     if (choice.values[choice.chosen] != choice.values.front()) unusual[choice.name] = choice.values[choice.chosen];

@@ -111,9 +111,6 @@ std::string kept_logs(RunFolder& folder, const ServersToRun& run) {
 
 /// The command gets the Api in a variable, so that its placeholders are not mistaken for those of servers.
 Result<Launch, std::string> with_built_in_client(Launch launch, const ServersToRun& run) try {
-  for (const auto& [name, value] : variables_in(run.api)) {
-    if (!value) return Unexpected("the environment variable " + name + " is not set, but the requests contain {env." + name + "}");
-  }
   const std::string given = api_of(run).addresses, addresses = given.empty() ? launch.addresses : given;
   if (addresses.empty() && run.compose.is_used())
     return Unexpected<std::string>("no service publishes a TCP port; pass --addresses SERVICE:PORT,... to say where to send requests");
@@ -140,12 +137,15 @@ Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Sc
     if (!launch) return Unexpected(kNotStarted + launch.error());
     return launch;
   }
+  if (const std::optional<std::string> name = unset_variable(run))
+    return Unexpected("the environment variable " + *name + " is not set, but the test contains {env." + *name + "}");
   if (run.server.empty()) {
     if (const auto outline = outline_of_file(run); !outline) return Unexpected(outline.error());
   }
-  Result<Launch, std::string> launch = run.server.empty() ? launch_of_file(run, nodes, config.roles) : launch_of_command(run.server, nodes);
+  Result<Launch, std::string> launch =
+      run.server.empty() ? launch_of_file(run, nodes, config.roles) : launch_of_command(command_with_variables(run.server), nodes);
   if (!launch) return launch;
-  if (!run.first_server.empty()) launch->processes.front().command = run.first_server;
+  if (!run.first_server.empty()) launch->processes.front().command = command_with_variables(run.first_server);
   if (run.start.first_id != 0) launch->start.first_id = run.start.first_id;
   launch->start.in_order = launch->start.in_order || run.start.in_order;
   launch->start.own_directory = launch->start.own_directory || run.start.own_directory;
@@ -364,7 +364,7 @@ Result<ClientRunResult, std::string> run_system(const run::Scenario& config, con
   }
   launch->fail_on.insert(launch->fail_on.end(), run.fail_on.begin(), run.fail_on.end());
   launch->rules.add(run.rules);
-  if (!servers.leader.empty()) launch->leader = servers.leader;
+  if (!servers.leader.empty()) launch->leader = with_variables(servers.leader);
   const Result<run::Choices, std::string> choices = launch->choose(config);
   if (!choices) return Unexpected(choices.error());
   try {

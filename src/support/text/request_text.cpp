@@ -4,8 +4,11 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <cstdint>
 #include <cstdlib>
+#include <vector>
 
+#include "base/text/shell_word.hpp"
 #include "src/support/text/regex.hpp"
 
 namespace clio {
@@ -21,19 +24,75 @@ bool is_routine_request_header(std::string_view name) {
   });
 }
 
+/// Returns the quotation mark that is open at the end of this part of a shell command, or "".
+std::string open_quote(const std::string& command) {
+  char open = 0;
+  for (std::size_t i = 0; i < command.size(); ++i) {
+    const char c = command[i];
+    if (c == '\\' && open != '\'') {
+      ++i;
+    } else if (c == open) {
+      open = 0;
+    } else if (open == 0 && (c == '\'' || c == '"')) {
+      open = c;
+    }
+  }
+  return open == 0 ? "" : std::string(1, open);
+}
+
+struct VariableUse {
+  std::size_t begin = 0, end = 0;
+  std::string name;
+  bool is_raw = false;
+};
+
+std::vector<VariableUse> variable_uses(std::string_view text) {
+  std::vector<VariableUse> uses;
+  for (std::size_t at = 0; (at = text.find(kVariablePlaceholder, at)) != std::string_view::npos; ++at) {
+    std::string_view rest = text.substr(at + kVariablePlaceholder.size());
+    const std::string name(rest.begin(),
+                           std::find_if(rest.begin(), rest.end(), [](unsigned char c) { return std::isalnum(c) == 0 && c != '_'; }));
+    rest.remove_prefix(name.size());
+    const bool is_raw = rest.starts_with(kRawVariableEnd);
+    if (!name.empty() && (is_raw || rest.starts_with('}'))) uses.push_back({at, text.find('}', at) + 1, name, is_raw});
+  }
+  return uses;
+}
+
+enum class PlainVariables : std::uint8_t { kept, verbatim, quoted };
+
+std::string variables_filled_in(std::string_view text, PlainVariables plain) {
+  std::string filled;
+  std::size_t copied = 0;
+  for (const VariableUse& use : variable_uses(text)) {
+    if (!use.is_raw && plain == PlainVariables::kept) continue;
+    const char* const set = std::getenv(use.name.c_str());
+    const std::string value = set == nullptr ? "0" : set;
+    filled += text.substr(copied, use.begin - copied);
+    filled += !use.is_raw && plain == PlainVariables::quoted ? quoted_after(filled, value) : value;
+    copied = use.end;
+  }
+  return filled.append(text.substr(copied));
+}
+
 }  // namespace
 
 std::map<std::string, std::optional<std::string>> variables_in(std::string_view text) {
   std::map<std::string, std::optional<std::string>> variables;
-  for (std::size_t at = text.find(kVariablePlaceholder); at != std::string_view::npos; at = text.find(kVariablePlaceholder)) {
-    text.remove_prefix(at + kVariablePlaceholder.size());
-    const std::string name(text.begin(),
-                           std::find_if(text.begin(), text.end(), [](unsigned char c) { return std::isalnum(c) == 0 && c != '_'; }));
-    if (name.empty() || !text.substr(name.size()).starts_with('}')) continue;
-    const char* const value = std::getenv(name.c_str());
-    variables[name] = value == nullptr ? std::nullopt : std::optional<std::string>(value);
+  for (const VariableUse& use : variable_uses(text)) {
+    const char* const value = std::getenv(use.name.c_str());
+    variables[use.name] = value == nullptr ? std::nullopt : std::optional<std::string>(value);
   }
   return variables;
+}
+
+std::string with_raw_variables(std::string_view text) { return variables_filled_in(text, PlainVariables::kept); }
+std::string with_variables(std::string_view text) { return variables_filled_in(text, PlainVariables::verbatim); }
+std::string command_with_variables(std::string_view command) { return variables_filled_in(command, PlainVariables::quoted); }
+
+std::string quoted_after(const std::string& command, const std::string& value) {
+  const std::string word = shell_quoted(value);
+  return word == value ? word : open_quote(command) + word + open_quote(command);
 }
 
 bool is_header(std::string_view text) {
@@ -45,7 +104,7 @@ void for_each_secret_of_header(std::string_view header, const std::function<void
   constexpr std::size_t kBesidePlaceholderMin = 4;  // the "c" of "c{client_id}" is not a secret
   if (!is_header(header) || is_routine_request_header(header.substr(0, header.find(':')))) return;
   static const Regex kPlaceholder(
-      R"(\{((key|value|expected)(64)?|length|request_id|client_id|token|address|addresses|host|port|env\.\w+)\})");
+      R"(\{((key|value|expected)(64)?|length|request_id|client_id|token|address|addresses|host|port|env\.\w+(:raw)?)\})");
   std::size_t begin = std::min(header.find_first_not_of(" \t", header.find(':') + 1), header.size());
   const std::vector<Regex::Match> placeholders = kPlaceholder.matches_in(std::string(header.substr(begin)));
   for (const Regex::Match& placeholder : placeholders) {

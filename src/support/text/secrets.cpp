@@ -1,5 +1,6 @@
-// The command is split into words as a shell splits it. Each letter remembers its place in the command, so that a password can be taken
-// out however it is quoted, and everything else stays as it was typed.
+// The command is split into words as a shell splits it, and JSON into its strings. Each word or string may be a command or JSON again. Each
+// letter remembers its place in the command, so that a password can be taken out however it is quoted, and everything else stays as it was
+// typed.
 //
 // Tested by tests/analysis/report/secrets_test.cpp.
 #include "src/support/text/secrets.hpp"
@@ -7,21 +8,22 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <charconv>
+#include <cstdint>
 #include <fstream>
 #include <functional>
 #include <nlohmann/json.hpp>
 #include <utility>
+#include <vector>
 
 #include "base/text/percent.hpp"
-#include "src/support/text/replace_all.hpp"
+#include "base/text/shell_word.hpp"
 #include "src/support/text/request_text.hpp"
 #include "src/support/text/server_urls.hpp"
 
 namespace clio {
 namespace {
 
-constexpr int kNestedCommandsMax = 4;
+constexpr int kNestedCommandsMax = 6;
 constexpr std::size_t kRepeatedSecretMin = 3;  // a shorter text occurs by chance in every message
 constexpr std::size_t kUnnamedSecretMin = 6;   // shorter values of variables and headers are mostly settings, such as "info" or 8080
 constexpr std::size_t kUnnamedCodeMin = 4;     // for a mix of letters and digits
@@ -35,45 +37,97 @@ struct ShellLetter {
 struct ShellText {
   std::string text;
   std::vector<ShellLetter> letters;  ///< one for each byte of the text
+  /// A string of JSON is not yet parsed as a command, so its letters do not say whether a $ expands.
+  enum class Form : std::uint8_t { word, json, json_string } form = Form::word;
+
+  [[nodiscard]] ShellText part(std::size_t begin, std::size_t end, Form its_form) const {
+    return {text.substr(begin, end - begin),
+            {letters.begin() + static_cast<std::ptrdiff_t>(begin), letters.begin() + static_cast<std::ptrdiff_t>(end)},
+            its_form};
+  }
 };
 
 bool is_shell_blank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r'; }
 bool is_shell_quote(char c) { return c == '\'' || c == '"'; }
 bool is_in_setting_name(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '-'; }
 
-bool begins_json_object(std::string_view text) {
-  const std::size_t brace = text.find_first_not_of(" \t\r\n"), name = text.find_first_not_of(" \t\r\n", brace + 1);
-  return name != std::string_view::npos && text[brace] == '{' && text[name] == '"';
+/// The position of the first of `ends` from `begin` on that no backslash escapes, or the end of the text.
+std::size_t unescaped_end(std::string_view text, std::size_t begin, std::string_view ends) {
+  while (begin < text.size() && ends.find(text[begin]) == std::string_view::npos) begin += text[begin] == '\\' ? 2U : 1U;
+  return std::min(begin, text.size());
 }
 
-/// The words of a command, or the strings of a JSON object, without their quotes.
+bool begins_json_object(std::string_view text) {
+  const std::size_t name = text.starts_with('{') ? text.find_first_not_of(" \t\r\n", 1) : std::string_view::npos;
+  if (name == std::string_view::npos || text[name] != '"') return false;
+  const std::size_t colon = text.find_first_not_of(" \t\r\n", unescaped_end(text, name + 1, "\"") + 1);
+  return colon != std::string_view::npos && text[colon] == ':';
+}
+
+/// The position after the JSON object that begins at `begin`, or the end of the text.
+std::size_t end_of_json(std::string_view text, std::size_t begin) {
+  for (std::size_t i = begin, depth = 0; i < text.size(); ++i) {
+    if (text[i] == '"') {
+      i = unescaped_end(text, i + 1, "\"");
+    } else if (text[i] == '{') {
+      ++depth;
+    } else if (text[i] == '}' && --depth == 0) {
+      return i + 1;
+    }
+  }
+  return text.size();
+}
+
+/// Decodes the contents of a JSON string. A \u escape stays as it is.
+ShellText json_string_of(const ShellText& literal) {
+  constexpr std::string_view kEscaped = "\"\\/nrt", kDecoded = "\"\\/\n\r\t";
+  ShellText decoded{.text = {}, .letters = {}, .form = ShellText::Form::json_string};
+  for (std::size_t i = 0; i < literal.text.size(); ++i) {
+    ShellLetter letter = literal.letters[i];
+    const std::size_t escape = literal.text[i] == '\\' ? kEscaped.find(literal.text[i + 1]) : std::string_view::npos;
+    if (escape != std::string_view::npos) letter.end = literal.letters[++i].end;
+    letter.quoted = true;
+    decoded.text += escape != std::string_view::npos ? kDecoded[escape] : literal.text[i];
+    decoded.letters.push_back(letter);
+  }
+  return decoded;
+}
+
+/// True for "METHOD /PATH [BODY]", which no shell reads.
+bool is_http_request(std::string_view text) {
+  const std::size_t method_end = text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+  return method_end != 0 && method_end != std::string_view::npos && text.substr(method_end).starts_with(" /");
+}
+
+/// The words of a command without their quotes. A JSON object outside of quotes is one word.
 std::vector<ShellText> shell_words_of(const ShellText& command) {
-  const std::string_view separators = begins_json_object(command.text) ? ",:{}[]" : ";|&<>()";
+  const bool is_shell = !is_http_request(command.text);
+  const std::string_view separators = is_shell ? ";|&<>()" : "&";
   std::vector<ShellText> words(1);
   char quote = 0;
   for (std::size_t i = 0; i < command.text.size(); ++i) {
     const char c = command.text[i];
     ShellLetter letter = command.letters[i];
-    const bool escapes = c == '\\' && i + 1 < command.text.size() &&
+    const bool escapes = is_shell && c == '\\' && i + 1 < command.text.size() &&
                          (quote == 0 || (quote == '"' && std::string_view("$`\"\\").find(command.text[i + 1]) != std::string_view::npos));
-    if (quote == 0 ? is_shell_quote(c) : c == quote) {
+    if (quote == 0 && begins_json_object(std::string_view(command.text).substr(i))) {
+      const std::size_t end = end_of_json(command.text, i);
+      words.push_back(command.part(i, end, ShellText::Form::json));
+      words.emplace_back();
+      i = end - 1;
+    } else if (quote == 0 ? is_shell && is_shell_quote(c) : c == quote) {
       quote = quote == 0 ? c : '\0';
     } else if (quote == 0 && (is_shell_blank(c) || separators.find(c) != std::string_view::npos)) {
       if (!words.back().text.empty()) words.emplace_back();
     } else {
       if (escapes) letter.end = command.letters[++i].end;
       letter.quoted = escapes || quote != 0;
-      letter.expands = letter.expands || ((c == '$' || c == '`') && quote != '\'');
+      letter.expands = letter.expands || (is_shell && (c == '$' || c == '`') && quote != '\'');
       words.back().text += command.text[i];
       words.back().letters.push_back(letter);
     }
   }
   return words;
-}
-
-ShellText as_one_quoted_word(ShellText text) {
-  for (ShellLetter& letter : text.letters) letter.quoted = true;
-  return text;
 }
 
 bool names_a_secret(std::string_view written) {
@@ -87,16 +141,19 @@ bool names_a_secret(std::string_view written) {
          std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) { return name.ends_with(ending); });
 }
 
-/// The position of the first of `ends` from `begin` on that no backslash escapes, or the end of the text.
-std::size_t unescaped_end(std::string_view text, std::size_t begin, std::string_view ends) {
-  while (begin < text.size() && ends.find(text[begin]) == std::string_view::npos) begin += text[begin] == '\\' ? 2U : 1U;
-  return std::min(begin, text.size());
-}
-
 /// The end of a value without the quotes at its end that were opened before it.
 std::size_t before_closing_quote(std::string_view text, std::size_t begin, std::size_t end) {
   while (end > begin && is_shell_quote(text[end - 1]) && text.find(text[end - 1]) < begin) --end;
   return end;
+}
+
+/// The position of the first placeholder of a template or a rule, or npos.
+std::size_t first_placeholder(std::string_view text) {
+  constexpr std::array<std::string_view, 10> kBeginnings{kVariablePlaceholder, "{key",    "{value", "{expected", "{request_id}",
+                                                         "{client_id}",        "{token}", "{num",   "{word}",    "{any}"};
+  std::size_t first = std::string_view::npos;
+  for (const std::string_view beginning : kBeginnings) first = std::min(first, text.find(beginning));
+  return first;
 }
 
 class SecretFinder {
@@ -104,11 +161,10 @@ class SecretFinder {
   explicit SecretFinder(std::string_view command) : hidden(command.size(), false) {
     ShellText whole{.text = std::string(command), .letters = {}};
     for (std::size_t i = 0; i < command.size(); ++i) whole.letters.push_back({.begin = i, .end = i + 1});
-    if (begins_json_object(command)) search_settings(as_one_quoted_word(whole), false);
     std::vector<ShellText> commands{std::move(whole)};
     for (int depth = 0; depth < kNestedCommandsMax; ++depth) {
       std::vector<ShellText> nested;
-      for (const ShellText& one : commands) search_command(one, nested);
+      for (const ShellText& one : commands) search_words(shell_words_of(one), nested);
       commands = std::move(nested);
     }
   }
@@ -118,11 +174,15 @@ class SecretFinder {
 
  private:
   /// Adds the words that may be commands themselves to `nested`.
-  void search_command(const ShellText& command, std::vector<ShellText>& nested) {
+  void search_words(const std::vector<ShellText>& words, std::vector<ShellText>& nested) {
     std::string before;
     bool redis_cli = false, curl = false, in_headers = false;
-    for (const ShellText& word : shell_words_of(command)) {
+    for (const ShellText& word : words) {
       const std::string& text = word.text;
+      if (word.form == ShellText::Form::json) {
+        search_words(strings_of_json(word), nested);
+        continue;
+      }
       in_headers = (in_headers || before == "headers") && is_header(text);
       const bool is_curl_header = before == "-H" || (before.starts_with('-') && before.ends_with("-header"));
       if (in_headers || (is_curl_header && std::none_of(word.letters.begin(), word.letters.end(), std::mem_fn(&ShellLetter::expands))))
@@ -137,8 +197,11 @@ class SecretFinder {
         for (const PasswordPlace& place : passwords_in_urls(std::string_view(text).substr(skipped)))
           hide(word, skipped + place.begin, skipped + place.end);
       }
-      search_uris(word);
-      search_settings(word, text.starts_with('-') || before == "env" || before == "export" || before == "-e" || before == "--env");
+      std::size_t plain = 0;  // JSON inside the word is searched as a nested command
+      while (plain < text.size() && !begins_json_object(std::string_view(text).substr(plain))) ++plain;
+      const ShellText outside_json = word.form == ShellText::Form::json_string ? word.part(0, plain, word.form) : word;
+      search_uris(outside_json);
+      search_settings(outside_json, text.starts_with('-') || before == "env" || before == "export" || before == "-e" || before == "--env");
       if (text.find_first_of(" \t\n'\"\\") != std::string::npos) nested.push_back(word);
       redis_cli = redis_cli || text.ends_with("redis-cli") || text.ends_with("valkey-cli");
       curl = curl || text.ends_with("curl");
@@ -146,16 +209,35 @@ class SecretFinder {
     }
   }
 
-  /// A server may log only the credential of "Bearer CREDENTIAL" or "name=CREDENTIAL; ...".
+  /// Returns the names and strings of a JSON object, and hides the strings and long numbers that follow the name of a secret.
+  std::vector<ShellText> strings_of_json(const ShellText& json) {
+    const std::string_view text = json.text;
+    std::vector<ShellText> strings;
+    bool is_secret = false;
+    for (std::size_t begin = 0, end = 0; (begin = text.find_first_of("\"0123456789}", end)) != std::string_view::npos;) {
+      if (text[begin] == '}') {
+        is_secret = false, end = begin + 1;
+      } else if (text[begin] != '"') {
+        end = std::min(text.find_first_not_of("0123456789", begin), text.size());
+        if (is_secret && end - begin >= kUnnamedCodeMin) hide(json, begin, end);
+      } else {
+        end = unescaped_end(text, begin + 1, "\"");
+        const ShellText& string = strings.emplace_back(json_string_of(json.part(begin + 1, end, json.form)));
+        const std::size_t next = text.find_first_not_of(" \t\r\n", ++end);
+        if (next != std::string_view::npos && text[next] == ':') {
+          is_secret = names_a_secret(string.text);
+        } else if (is_secret) {
+          hide(string.part(0, string.text.size(), ShellText::Form::word), 0, string.text.size());
+        }
+      }
+    }
+    return strings;
+  }
+
   void search_header(const ShellText& word) {
     for_each_secret_of_header(word.text, [&](std::size_t begin, std::size_t size) {
       mark(word, begin, begin + size);
-      const std::string value = header_values.emplace_back(word.text.substr(begin, size));
-      for (std::size_t at = 0; (at = value.find_first_of(" =", value.find_first_not_of("; ", at))) != std::string::npos;) {
-        const std::size_t end = value.find(';', ++at);
-        header_values.push_back(value.substr(at, end - at));
-        at = end;
-      }
+      header_values.push_back(word.text.substr(begin, size));
     });
   }
 
@@ -202,17 +284,20 @@ class SecretFinder {
     return hide(word, begin, before_closing_quote(text, begin, unescaped_end(text, begin, colon ? "'\"\n" : " \t\n")));
   }
 
-  /// Returns `end`.
+  /// Returns where the search goes on.
   std::size_t hide(const ShellText& word, std::size_t begin, std::size_t end) {
     if (begin >= end || word.letters[begin].expands) return end;
-    for (const std::string_view placeholder :
-         std::array<std::string_view, 6>{kVariablePlaceholder, "{key", "{value", "{request_id}", "{client_id}", "{token}"}) {
-      if (word.text.substr(begin, end - begin).find(placeholder) != std::string::npos) return end;
-    }
-    values.push_back(word.text.substr(begin, end - begin));
-    if (std::string decoded = percent_decoded(values.back()); decoded != values.back()) values.push_back(std::move(decoded));
-    mark(word, begin, end);
-    return end;
+    if (word.form == ShellText::Form::json_string && (word.text[begin] == '$' || word.text[begin] == '`')) return end;
+    std::string value = word.text.substr(begin, end - begin);
+    for (const auto& [name, its_value] : variables_in(value)) values.push_back(its_value.value_or(""));
+    // The search cannot always tell where a value ends. If it reaches a placeholder, the value has ended before, or is not constant.
+    const std::size_t separator = value.find_first_of("&;,\\"), placeholder = first_placeholder(value);
+    if (placeholder < separator) return std::min(end, begin + placeholder + 1);
+    if (placeholder != std::string::npos) value.erase(separator);
+    mark(word, begin, begin + value.size());
+    values.push_back(value.substr(0, value.find('&')));
+    values.push_back(value);
+    return placeholder == std::string::npos ? end : begin + separator;
   }
 
   void mark(const ShellText& word, std::size_t begin, std::size_t end) {
@@ -222,71 +307,142 @@ class SecretFinder {
   }
 };
 
+/// True if the value is unlikely to be a word, a name or a number that has nothing to do with the secret.
+bool is_distinctive(const std::string& value) {
+  return value.size() >= kUnnamedSecretMin && value.find_first_not_of("abcdefghijklmnopqrstuvwxyz ", 1) != std::string::npos &&
+         value.find_first_not_of("0123456789.") != std::string::npos;
+}
+
+/// A secret that is a number does not occur in a longer number or in a key such as k99999. So Clio's own keys and values stay readable.
+bool is_part_of_number(std::string_view text, std::size_t begin, std::size_t size) {
+  const auto is_digit = [&](std::size_t at) { return at < text.size() && std::isdigit(static_cast<unsigned char>(text[at])) != 0; };
+  if (text.substr(begin, size).find_first_not_of("0123456789") != std::string_view::npos) return false;
+  const bool follows_escape = begin >= 3 && text[begin - 3] == '%';
+  return is_digit(begin + size) || (begin > 0 && !follows_escape && (is_digit(begin - 1) || text[begin - 1] == 'k'));
+}
+
+/// Marks each occurrence of the value. A long message or log line may also have been cut in the middle of it.
+void mark_occurrences(std::string_view text, std::string_view value, std::vector<bool>& hidden) {
+  for (std::size_t begin = 0; (begin = text.find(value.substr(0, kUnnamedSecretMin), begin)) != std::string_view::npos; ++begin) {
+    const std::string_view rest = text.substr(begin);
+    const auto size = static_cast<std::size_t>(std::mismatch(value.begin(), value.end(), rest.begin(), rest.end()).first - value.begin());
+    const bool is_there = size == value.size() || size == rest.size() || rest.substr(size).starts_with("...");
+    if (is_there && !is_part_of_number(text, begin, size)) std::fill_n(hidden.begin() + static_cast<std::ptrdiff_t>(begin), size, true);
+  }
+}
+
+std::string with_marked_replaced(std::string_view text, const std::vector<bool>& hidden, const Secrets::Replacement& replacement) {
+  std::string result;
+  for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end) {
+    while (end < text.size() && hidden[end] == hidden[begin]) ++end;
+    const std::string part(text.substr(begin, end - begin));
+    result += !hidden[begin] ? part : replacement ? replacement(part) : std::string(Secrets::kHidden);
+  }
+  return result;
+}
+
+/// A server may log only the credential of "Bearer CREDENTIAL" or "name=CREDENTIAL; ...".
+std::vector<std::string> with_credentials(const std::string& value) {
+  std::vector<std::string> all{value};
+  for (std::size_t at = 0; (at = value.find_first_of(" =", value.find_first_not_of("; ", at))) != std::string::npos;) {
+    const std::size_t end = value.find(';', ++at);
+    all.push_back(value.substr(at, end - at));
+    at = end;
+  }
+  return all;
+}
+
 }  // namespace
 
 Secrets::Secrets(std::string_view command) {
   SecretFinder found(command);
-  for (std::size_t i = 0; i < command.size(); ++i) {
-    if (!found.hidden[i]) {
-      command_ += command[i];
-      continue;
-    }
-    if (i == 0 || !found.hidden[i - 1]) {
-      command_ += kHidden;
-      replaced_.emplace_back();
-    }
-    replaced_.back() += command[i];
-  }
+  command_ = with_marked_replaced(command, found.hidden, {});
+  has_password_ = std::find(found.hidden.begin(), found.hidden.end(), true) != found.hidden.end();
   for (const std::string& value : found.values) {
     // A password such as "postgres" may also be the name of a program or a role. Hiding that name would garble reports, and reveal the
     // password.
     const bool is_word = value.find_first_not_of("abcdefghijklmnopqrstuvwxyz") == std::string::npos;
     const bool is_name = is_word && command_.find('"' + value + '"') != std::string::npos;
-    if (!is_name && value.size() >= kRepeatedSecretMin) insert(value);
+    if (is_name || value.size() < kRepeatedSecretMin) continue;
+    std::string unescaped = value;  // a raw variable has the secret as it was typed
+    for (std::size_t at = 0; (at = unescaped.find('\\', at)) != std::string::npos; ++at) unescaped.erase(at, 1);
+    for (const std::string& form : {value, percent_decoded(value), unescaped}) insert_encodings(form);
+    if (const nlohmann::json decoded = nlohmann::json::parse('"' + value + '"', nullptr, false); decoded.is_string())
+      insert_encodings(decoded.get<std::string>());
   }
-  for (const std::string& value : found.header_values) add_value(value);
-  for (const auto& [name, value] : variables_in(command)) add_value(value.value_or(""));
+  for (const auto& [name, value] : variables_in(command)) found.header_values.push_back(value.value_or(""));
+  for (const std::string& value : found.header_values) {
+    for (const std::string& part : with_credentials(value)) add_value(part);
+  }
 }
 
-void Secrets::insert(const std::string& value) {
-  if (std::count(values_.begin(), values_.end(), value) > 0) return;
-  values_.insert(std::find_if(values_.begin(), values_.end(), [&](const std::string& other) { return other.size() < value.size(); }),
-                 value);
+Secrets Secrets::of_pattern(const std::string& pattern) {
+  const bool is_regex = pattern.size() > 2 && pattern.front() == '/' && pattern.back() == '/';
+  Secrets secrets;
+  for (const std::string& value : SecretFinder(shell_quoted(is_regex ? pattern.substr(1, pattern.size() - 2) : pattern)).values) {
+    if (is_distinctive(value) && !(is_regex && value.find_first_of("([\\*") != std::string::npos)) secrets.insert_encodings(value);
+  }
+  return secrets;
 }
 
-void Secrets::add(const Secrets& other) {
-  for (const std::string& value : other.values_) insert(value);
+void Secrets::insert_encodings(const std::string& value) {
+  if (value.size() < kRepeatedSecretMin || value == kHidden) return;
+  values_.insert(value);
+  if (value.find('\0') == std::string::npos) values_.insert(percent_encoded(value));
+  for (const bool only_ascii : {false, true}) {
+    const std::string json = nlohmann::json(value).dump(-1, ' ', only_ascii, nlohmann::json::error_handler_t::replace);
+    values_.insert(json.substr(1, json.size() - 2));
+  }
 }
+
+void Secrets::add(const Secrets& other) { values_.insert(other.values_.begin(), other.values_.end()); }
 
 void Secrets::add_value(const std::string& value) {
   const bool is_word_or_number =
       value.find_first_of("0123456789") == std::string::npos || value.find_first_not_of("0123456789.") == std::string::npos;
   if (value.size() < (is_word_or_number ? kUnnamedSecretMin : kUnnamedCodeMin)) return;
-  insert(value);
-  insert(percent_encoded(value));
-  for (const bool only_ascii : {false, true}) {
-    const std::string json = nlohmann::json(value).dump(-1, ' ', only_ascii, nlohmann::json::error_handler_t::replace);
-    insert(json.substr(1, json.size() - 2));
-  }
+  insert_encodings(value);
   const std::size_t at = value.rfind('@'), colon = value.rfind(':', at);  // as in user:password@host
   if (at != std::string::npos && colon != std::string::npos && at - colon > kUnnamedSecretMin)
-    insert(value.substr(colon + 1, at - colon - 1));
+    values_.insert(value.substr(colon + 1, at - colon - 1));
   // Logs and traces are split into lines, and a key in PEM format has several.
   for (std::size_t begin = 0, end = 0; begin < value.size(); begin = end + 1) {
     end = std::min(value.find('\n', begin), value.size());
-    if (end - begin >= kUnnamedSecretMin) insert(value.substr(begin, end - begin));
+    if (end - begin >= kUnnamedSecretMin) values_.insert(value.substr(begin, end - begin));
   }
 }
 
-std::string Secrets::hidden_in(std::string text) const {
-  for (const std::string& value : values_) replace_all(text, value, std::string(kHidden));
-  // A long message or log line may have been cut in the middle of a secret.
-  for (const std::string_view value : values_) {
-    const std::string_view whole = std::string_view(text).substr(0, text.size() - (text.ends_with("...") ? 3 : 0));
-    const std::size_t begin = whole.rfind(value.substr(0, kUnnamedSecretMin));
-    if (begin != std::string::npos && value.starts_with(whole.substr(begin))) text.replace(begin, whole.size() - begin, kHidden);
+std::string Secrets::hidden_in(const std::string& text, const Replacement& replacement) const {
+  if (values_.empty()) return text;
+  std::vector<bool> hidden(text.size(), false);
+  for (const std::string& value : values_) mark_occurrences(text, value, hidden);
+  return with_marked_replaced(text, hidden, replacement);
+}
+
+std::string Secrets::hidden_in_pattern(const std::string& text, const Replacement& replacement) const {
+  Secrets distinctive;
+  for (const std::string& value : values_) {
+    if (is_distinctive(value) && text.find(value) != std::string::npos) distinctive.values_.insert(value);
   }
-  return text;
+  return distinctive.hidden_in(text, replacement);
+}
+
+std::string Secrets::hidden_in_command(const std::string& command, const Replacement& replacement) const {
+  return hidden_in_pattern(with_marked_replaced(command, SecretFinder(command).hidden, replacement), replacement);
+}
+
+bool may_hide(std::string_view hidden, std::string_view original) {
+  const std::size_t first = hidden.find(Secrets::kHidden);
+  if (first == std::string_view::npos) return hidden == original;
+  if (!original.starts_with(hidden.substr(0, first))) return false;
+  for (std::size_t at = first, next = 0, begin = first + Secrets::kHidden.size();; begin = next + Secrets::kHidden.size()) {
+    next = hidden.find(Secrets::kHidden, begin);
+    const std::string_view part = hidden.substr(begin, next - begin);
+    if (next == std::string_view::npos) return original.substr(at).ends_with(part);
+    at = original.find(part, at);
+    if (at == std::string_view::npos) return false;
+    at += part.size();
+  }
 }
 
 void Secrets::hide_in_files(const std::filesystem::path& path) const {

@@ -1,13 +1,14 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
+#include <set>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace clio {
 
-/// Finds the passwords in a shell command or a JSON configuration, so that reports and histories can hide them.
+/// Finds the passwords in a shell command, an HTTP request template or JSON, and hides them in everything that Clio prints or saves.
 ///
 ///     Secrets("psql 'user=me password=abc'").command()  // psql 'user=me password=***'
 ///
@@ -20,29 +21,43 @@ class Secrets {
  public:
   static constexpr std::string_view kHidden = "***";
 
+  /// Returns the text that takes the place of a secret. The default is kHidden.
+  using Replacement = std::function<std::string(const std::string& secret)>;
+
   explicit Secrets(std::string_view command = {});
+  /// Finds the secrets in a sentence or in a pattern for log lines. Ordinary words and parts of regular expressions do not count.
+  [[nodiscard]] static Secrets of_pattern(const std::string& pattern);
 
   /// Makes hidden_in() hide the other's secrets too.
   void add(const Secrets& other);
   /// Makes hidden_in() hide a value that is secret because of its source, unless it is so short that it would also occur by chance.
   void add_value(const std::string& value);
 
-  [[nodiscard]] bool empty() const { return replaced_.empty(); }
+  [[nodiscard]] bool empty() const { return !has_password_; }
   /// The command with *** in place of each password.
   [[nodiscard]] const std::string& command() const { return command_; }
-  /// The text that each *** in command() replaces.
-  [[nodiscard]] const std::vector<std::string>& replaced() const { return replaced_; }
-  /// Returns `text`, such as an error message of the command, with every occurrence of a password replaced by ***.
-  [[nodiscard]] std::string hidden_in(std::string text) const;
+  /// Everything that hidden_in() hides, in each of its encodings.
+  [[nodiscard]] const std::set<std::string>& values() const { return values_; }
+
+  /// Returns output, such as an error message of the command, without any occurrence of a secret.
+  [[nodiscard]] std::string hidden_in(const std::string& text, const Replacement& replacement = {}) const;
   /// Rewrites a file, or each file in a directory, with hidden_in(). The path need not exist.
   void hide_in_files(const std::filesystem::path& path) const;
+  /// Returns a text of a test without these secrets. It keeps those that are ordinary words or numbers, which may mean something else
+  /// there.
+  [[nodiscard]] std::string hidden_in_pattern(const std::string& text, const Replacement& replacement = {}) const;
+  /// Like hidden_in_pattern(), but it also hides every password of the command itself.
+  [[nodiscard]] std::string hidden_in_command(const std::string& command, const Replacement& replacement = {}) const;
 
  private:
-  void insert(const std::string& value);
+  void insert_encodings(const std::string& value);
 
   std::string command_;
-  std::vector<std::string> replaced_;
-  std::vector<std::string> values_;  ///< the longest first
+  bool has_password_ = false;
+  std::set<std::string> values_;
 };
+
+/// True if `original` results from `hidden` by replacing each *** with some text.
+[[nodiscard]] bool may_hide(std::string_view hidden, std::string_view original);
 
 }  // namespace clio

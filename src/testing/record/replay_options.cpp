@@ -9,9 +9,6 @@
 #include "src/simulator/scenario/fault_table.hpp"
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
-#include "src/support/text/replace_all.hpp"
-#include "src/support/text/secrets.hpp"
-#include "src/support/text/server_urls.hpp"
 #include "src/testing/record/description_rules.hpp"
 #include "src/testing/record/fields.hpp"
 
@@ -38,18 +35,6 @@ std::string short_fault_list(const run::Faults& faults, RuntimeKind runtime, con
   }
   names.insert(names.end(), members.begin(), members.end());
   return joined(names, ",");
-}
-
-/// Returns the texts that may contain passwords.
-std::vector<std::string*> commands_of(TestDescription& test) {
-  if (auto* const command = std::get_if<HistoryCommand>(&test.what)) return {&command->line};
-  if (auto* const nodes = std::get_if<MaelstromProgram>(&test.what)) return {&nodes->options};
-  auto* const servers = std::get_if<ServersToRun>(&test.what);
-  if (servers == nullptr) return {};
-  std::vector commands{&servers->system, &servers->server, &servers->first_server, &servers->client, &servers->api};
-  for (auto& [name, command] : servers->finally) commands.push_back(&command);
-  for (std::string& choice : servers->choose) commands.push_back(&choice);
-  return commands;
 }
 
 }  // namespace
@@ -89,25 +74,6 @@ std::string options_of(const TestDescription& test, run::Scenario usual, const s
     add(name, name == "faults" && test.judges_servers() ? short_fault_list(config.faults, test.runtime, test.own_faults) : value);
   }
   return text;
-}
-
-TestDescription without_passwords(TestDescription test) {
-  for (std::string* command : commands_of(test)) *command = Secrets(*command).command();
-  if (auto* const servers = std::get_if<ServersToRun>(&test.what)) servers->at = urls_without_passwords(servers->at);
-  return test;
-}
-
-bool has_hidden_password(TestDescription test) {
-  const auto is_hidden = [](const std::string* text) { return text->find(Secrets::kHidden) != std::string::npos; };
-  return std::ranges::any_of(commands_of(test), is_hidden) || (test.is(kWithClients) && is_hidden(&test.servers().at));
-}
-
-void restore_passwords(TestDescription& test, TestDescription original) {
-  const std::vector<std::string*> commands = commands_of(test), originals = commands_of(original);
-  for (std::size_t i = 0; i < std::min(commands.size(), originals.size()); ++i) {
-    const Secrets secrets(*originals[i]);
-    if (!secrets.empty()) replace_all(*commands[i], secrets.command(), *originals[i]);
-  }
 }
 
 run::Scenario default_scenario(const TestDescription& test) {

@@ -12,11 +12,6 @@ namespace clio {
 /// scenario if `scenario_file` is empty. Passwords are not hidden.
 [[nodiscard]] std::string options_of(const TestDescription& test, run::Scenario usual, const std::string& scenario_file = {},
                                      Seed seed = Seed::given);
-/// Returns a copy of the test in which the passwords in commands are replaced by ***.
-[[nodiscard]] TestDescription without_passwords(TestDescription test);
-[[nodiscard]] bool has_hidden_password(TestDescription test);
-/// Reverses without_passwords() for each command that `original` still has.
-void restore_passwords(TestDescription& test, TestDescription original);
 /// Returns the default scenario for this kind of test.
 [[nodiscard]] run::Scenario default_scenario(const TestDescription& test);
 

@@ -18,6 +18,7 @@
 #include "src/simulator/runtime/client_process.hpp"
 #include "src/simulator/runtime/scratch.hpp"
 #include "src/support/text/usage_error.hpp"
+#include "src/testing/record/test_secrets.hpp"
 #include "src/testing/saved_runs/check_line.hpp"
 #include "src/testing/saved_runs/replay_command.hpp"
 #include "src/testing/search/file_text.hpp"
@@ -184,12 +185,19 @@ class Replayer {
     return "";
   }
 
+  [[nodiscard]] bool has_secrets() const { return !secrets_of(saved_.test).values().empty(); }
+
   int compare_bytes() {
     std::string differences;
     for (const SavedPart& part : parts_) {
       const run::RunRecord record = execute(part);
       const std::string file = differing_file(part);
       if (file.empty()) continue;
+      if (has_secrets() && saved_.failure.identity != SavedFailure::Identity::none && has_saved_failure(part, record)) {
+        out_ << "\nThe replay of the " << part.name << " run reproduces the failure, but differs from the kept " << file << ". "
+             << kOtherSecrets;
+        return kReproduced;
+      }
       const std::string outcome = outcome_in_words(outcome_of(part, record));
       differences.append("The replay of the " + part.name + " run ").append(outcome).append(", and differs from the kept " + file + ".\n");
     }
@@ -230,6 +238,7 @@ class Replayer {
   int report_not_reproduced(const std::string& outcomes) const {
     out_ << '\n' << outcomes;
     for (const std::string& cause : causes_) out_ << "A likely cause: " << cause << ".\n";
+    if (has_secrets()) out_ << kOtherSecrets;
     if (has_other_processor_) {
       out_ << "The same seed produces a different run on a different processor. Replay it on the original processor model, or run the "
               "gate here.\n";
@@ -240,6 +249,7 @@ class Replayer {
     return kNotReproduced;
   }
 
+  static constexpr const char* kOtherSecrets = "Clio does not save the test's secrets, so check whether they have changed.\n";
   static constexpr const char* kMaelstromLog = "jepsen.log";  ///< with --into, `clio maelstrom test` prints only into this file
 
   const OpenedRun& saved_;

@@ -8,11 +8,11 @@
 #include "base/json/shallow_json.hpp"
 #include "base/text/shell_word.hpp"
 #include "src/migrations/saved_run.hpp"
+#include "src/simulator/servers/run_secrets.hpp"
 #include "src/store/script/script.hpp"
-#include "src/support/text/request_text.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/testing/record/description_json.hpp"
-#include "src/testing/record/replay_options.hpp"
+#include "src/testing/record/test_secrets.hpp"
 #include "src/testing/search/file_text.hpp"
 #include "src/testing/subjects/subject_of.hpp"
 
@@ -134,13 +134,12 @@ exec "$clio" replay -- "$here"
 std::string OpenedRun::obstacle() const {
   if (!fs::is_directory(project))
     return "the run's commands must run in " + project + ", which is not a directory; set CLIO_PROJECT to the project's path";
-  if (hides_password && has_hidden_password(test)) {
+  if (lacks_password) {
     const fs::path file = folder / (fs::exists(folder / kSavedRunFile) ? kSavedRunFile : kReplayScript);
     return "the password was removed from the saved run; replace *** with the password in " + file.string();
   }
-  for (const auto& [name, value] : variables_in(test.is(kWithClients) ? test.servers().api : "")) {
-    if (!value) return "the run's requests contain {env." + name + "}; set that environment variable";
-  }
+  if (const std::optional<std::string> name = test.is(kWithClients) ? unset_variable(test.servers()) : std::nullopt)
+    return "the run's test contains {env." + *name + "}; set that environment variable";
   return "";
 }
 
@@ -156,8 +155,10 @@ OpenedRun open_saved_run(const fs::path& folder, const FindTest& find_test) try 
   const nlohmann::json::json_pointer protocol("/test/settings/protocol");
   if (const std::string name = json.value(protocol, ""); store::names_script(name)) json[protocol] = (saved.folder / name).string();
   saved.test = description_in(json.at("test"));
-  if (saved.hides_password && meta.contains("secrets_in")) {
-    if (const auto original = find_test(meta["secrets_in"], meta.at("case"))) restore_passwords(saved.test, *original);
+  saved.lacks_password = saved.hides_password && has_hidden_password(saved.test);
+  if (saved.lacks_password && meta.contains("secrets_in")) {
+    if (const auto original = find_test(meta["secrets_in"], meta.at("case")))
+      saved.lacks_password = !restore_passwords(saved.test, *original);
   }
   if (!saved.object.empty()) {
     Result<std::shared_ptr<const UserObject>, InputError> object = object_at((saved.folder / saved.object).string());

@@ -58,6 +58,7 @@ struct OpenedRun : SavedRun {
   std::filesystem::path folder = {};  ///< absolute
   std::string build = {};             ///< the version and commit of the program that saved it
   std::shared_ptr<const run::Subject> subject = {};
+  bool lacks_password = false;  ///< true if `test` still has *** in place of a secret
 
   [[nodiscard]] bool has_smallest() const { return std::filesystem::exists(folder / subject->traits().smallest.history); }
   /// Returns why the run cannot be executed here, such as a missing project or secret, or an empty string.

@@ -33,7 +33,7 @@ TestDescription CommandSubject::test_of(const Scenario& /*scenario*/) const {
 }
 
 Subject::Description CommandSubject::describe(std::optional<std::uint64_t> /*seed*/) const {
-  return {.command = Secrets(command_).command()};
+  return {.command = Secrets(command_).hidden_in_command(command_)};
 }
 
 }  // namespace clio::run

@@ -158,7 +158,7 @@ TestDescription MaelstromNodes::test_of(const Scenario& /*scenario*/) const {
 }
 
 Subject::Description MaelstromNodes::describe(std::optional<std::uint64_t> /*seed*/) const {
-  return {.command = Secrets(options_).command(), .scale = test_.swarm ? test_.swarm->scale : 0};
+  return {.command = Secrets(options_).hidden_in_command(options_), .scale = test_.swarm ? test_.swarm->scale : 0};
 }
 
 std::optional<std::string> MaelstromNodes::refusal(const Site& site) const {

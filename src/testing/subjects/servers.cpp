@@ -6,9 +6,9 @@
 
 #include "base/files/temporary.hpp"
 #include "base/text/shell_word.hpp"
-#include "src/simulator/servers/run_secrets.hpp"
 #include "src/simulator/servers/system_run.hpp"
 #include "src/testing/record/replay_options.hpp"
+#include "src/testing/record/test_secrets.hpp"
 #include "src/testing/search/file_text.hpp"
 #include "src/testing/search/output_end.hpp"
 #include "src/testing/subjects/shell_run.hpp"
@@ -164,7 +164,8 @@ void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& 
 
   if (!fs::is_directory(data / "logs")) return;
   fs::copy(data / "logs", folder / traits().files.logs, fs::copy_options::recursive | fs::copy_options::overwrite_existing);
-  secrets_of(servers()).hide_in_files(folder / traits().files.logs);  // a run from a snapshot, or one that was killed, has not done so
+  secrets_of(profiles_.test())
+      .hide_in_files(folder / traits().files.logs);  // a run from a snapshot, or one that was killed, has not done so
 }
 
 Result<Scenario, std::string> ServersSubject::scenario_in(std::string_view text, std::uint64_t /*seed*/) const {

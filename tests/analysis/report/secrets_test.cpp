@@ -48,6 +48,11 @@ TEST(SecretsOfCommands, AreHiddenHoweverTheyAreWritten) {
       {"etcdctl --user root:hunter2", "etcdctl --user root:***"},
       {"curl -H 'Authorization: Bearer hunter2' x", "curl -H 'Authorization: ***' x"},
       {R"(client '{"password": "hunter2", "a": 1}')", R"(client '{"password": "***", "a": 1}')"},
+      {R"(PUT /k {"value": "{value}", "password": "hun\"$ter2", "pin_token": 1234, "token": {token}})",
+       R"(PUT /k {"value": "{value}", "password": "***", "pin_token": ***, "token": {token}})"},
+      {"PUT /k?api_key=$hun(ter;2&key={key} password=hun'ter2&value={value}", "PUT /k?api_key=***&key={key} password=***&value={value}"},
+      {"curl -d 'password=hunter2&value={value}'", "curl -d 'password=***&value={value}'"},
+      {R"({"write":"PUT /k?api_key=hunter2","read":"x --token $T"})", R"({"write":"PUT /k?api_key=***","read":"x --token $T"})"},
       {R"(clio record --system "postgres --connection 'password=hunter2'" -o {out})",
        R"(clio record --system "postgres --connection 'password=***'" -o {out})"},
   };
@@ -73,6 +78,25 @@ TEST(SecretsOfCommands, AreFoundInTheMembersAndCommandsOfAServerFile) {
     "processes": [{"command": "server --token hunter2"}]})");
   EXPECT_EQ(secrets.hidden_in("alibaba said open sesame and hunter2"), "alibaba said *** and ***");
   EXPECT_TRUE(Secrets("{ PASSWORD=$PW; server; }").empty());
+}
+
+TEST(SecretsOfCommands, LeaveLongerNumbersAndKeysAlone) {
+  const Secrets secrets("client --password 100000");
+  EXPECT_EQ(secrets.hidden_in("731000001 k100000 100000 a%20100000 731100000"), "731000001 k100000 *** a%20*** 731100000");
+}
+
+TEST(SecretsOfCommands, AreHiddenInOtherTextsOfATestUnlessTheyAreOrdinaryWords) {
+  const Secrets secrets("server --password postgres --token made-up-7");
+  EXPECT_EQ(secrets.hidden_in_command("postgres made-up-7 --secret x"), "postgres *** --secret ***");
+  EXPECT_TRUE(Secrets::of_pattern("/token=([0-9]+)/").values().empty());
+  EXPECT_TRUE(Secrets::of_pattern("invalid token: expired").values().empty());
+  EXPECT_EQ(Secrets::of_pattern("/password=made-up-7/").hidden_in("made-up-7"), "***");
+}
+
+TEST(SecretsOfCommands, CanBePutBackOnlyIntoTheSameText) {
+  EXPECT_TRUE(may_hide("a *** b ***", "a 1 b 2"));
+  EXPECT_FALSE(may_hide("a *** b", "a 1 c"));
+  EXPECT_FALSE(may_hide("ab***ba", "aba"));
 }
 
 TEST(SecretsOfCommands, AreHiddenWhereAMessageRepeatsThem) {

@@ -99,7 +99,7 @@ class Secrets(DefaultsTest):
         curl = f"curl -s -H 'X-Key: {SECRET}' -b sid=c-secret2 {{address}}/{{key}}"
         self.try_store(0, "none", "--api", "command", "--nodes", "1", write=curl + "/{value} -X PUT", read=curl)
         saved = (self.folder / "clio-try.json").read_text()
-        self.assertIn("-H 'X-Key: {env.CLIO_SECRET}' -b sid={env.CLIO_SECRET_2} ", saved)
+        self.assertIn("-H 'X-Key: {env.CLIO_SECRET:raw}' -b sid={env.CLIO_SECRET_2} ", saved)
 
     def test_a_capture_is_written_only_on_request(self):
         self.write_gate_with("Cookie: {env.T}")

@@ -34,6 +34,7 @@
 #include "src/support/text/words.hpp"
 #include "src/testing/record/expectations.hpp"
 #include "src/testing/record/replay_options.hpp"
+#include "src/testing/record/test_secrets.hpp"
 #include "src/testing/search/coverage_text.hpp"
 #include "src/testing/search/coverage_warnings.hpp"
 
@@ -118,8 +119,7 @@ class ClientRecording {
     std::ostream& told = prints_file ? console_.err : console_.out;
     summarise(run, history, coverage, told);
     told << std::flush;
-    for (const std::string& line :
-         unanswered_warning(run, history, [this](std::string text) { return secrets_.hidden_in(std::move(text)); }))
+    for (const std::string& line : unanswered_warning(run, history, [this](const std::string& text) { return secrets_.hidden_in(text); }))
       warn({"unanswered", line});
     if (!files_.record.empty()) hand_over(run, coverage);
     if (hands_over_part) return ExitStatus::undecided;
@@ -195,6 +195,8 @@ class ClientRecording {
     for (const auto& [line, times] : std::exchange(beside.leader_lines, {}))
       beside.leader_lines[printable(secrets_.hidden_in(line))] = times;
     for (const auto& [text, runs] : std::exchange(beside.fail_on, {})) beside.fail_on[printable(secrets_.hidden_in(text))] = runs;
+    for (const auto& [rule, lines] : std::exchange(beside.rules, {})) beside.rules[secrets_.hidden_in_pattern(rule)] += lines;
+    for (const auto& [name, runs] : std::exchange(beside.finally, {})) beside.finally[secrets_.hidden_in_pattern(name)].add(runs);
     for (auto& [choice, values] : beside.values) {
       for (const auto& [value, runs] : std::exchange(values, {})) values[printable(secrets_.hidden_in(value))] += runs;
     }
@@ -206,6 +208,7 @@ class ClientRecording {
   void hand_over(const ClientRunResult& made, const run::Coverage& coverage) const {
     const auto shown = [this](const std::string& text) { return printable_text(secrets_.hidden_in(text)); };
     run::RunRecord record{.invoked = made.invoked, .schedule = made.faults, .choices = made.choices, .coverage = coverage};
+    for (const auto& [name, value] : made.choices.value_or(run::Choices())) (*record.choices)[name] = secrets_.hidden_in_pattern(value);
     record.rounds = made.rounds;
     record.held = made.held;
     record.message_faults = made.message_faults;
@@ -415,7 +418,7 @@ class ClientRecording {
 
 ExitStatus record_clients(AskedRun asked, Console& console) {
   const std::vector<std::string> commands = commands_in(asked.test.servers());
-  const Secrets secrets = secrets_of(asked.test.servers());
+  const Secrets secrets = secrets_of(asked.test);
   const RecordOutputs files = asked.outputs;
   const auto hide_in_logs = [&, goes_on = asked.goes_on] {
     if (!files.folder.empty() && !goes_on) secrets.hide_in_files(std::filesystem::path(files.folder) / "logs");

@@ -183,7 +183,6 @@ class TryCommand final : public Command {
   ExitStatus run(Console& console) override {
     if (compose_.prints_translation(gate_.servers, console.out)) return ExitStatus::holds;
     complete_options();
-    variables_ = move_secrets_to_environment(api_);
     if (gate_.servers.compose.is_used()) {
       gate_.servers.translation = usable(server_file_text(gate_.servers));
       console.out << grouping_text(gate_.servers, api_.addresses) << std::flush;
@@ -194,6 +193,7 @@ class TryCommand final : public Command {
       return ExitStatus::undecided;
     }
     api_ = probed->api;
+    variables_ = move_secrets_to_environment(gate_, api_, probed->secrets);
     gate_.operations = probed->operations;
     gate_.warm_up = probed->warm_up;
     console.out << rules_text(api_);
@@ -307,8 +307,8 @@ class TryCommand final : public Command {
     console.out << "The test and its response rules are saved. To run it in CI: " << printable(gate_command()) << "\n";
     if (!variables_.empty()) {
       const std::string advice =
-          "The saved requests refer to variables in place of your secrets. To run or replay the test, put each header's whole value, or "
-          "each password, into ";
+          "The saved test refers to variables in place of your secrets. To run or replay it, put each header's whole value, or each "
+          "password as you typed it, into ";
       console.out << wrapped(advice + listed(variables_) + ".", kWidth, "") << "\n";
     }
     return status;

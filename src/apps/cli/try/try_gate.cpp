@@ -1,14 +1,16 @@
 // Tested by tests/simulator/api/try_test.py.
 #include "src/apps/cli/try/try_gate.hpp"
 
+#include <algorithm>
 #include <cctype>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
 
+#include "base/text/percent.hpp"
 #include "checker/support/number_text.hpp"
-#include "src/support/text/regex.hpp"
+#include "src/simulator/api/request.hpp"
 #include "src/support/text/request_text.hpp"
 #include "src/support/text/secrets.hpp"
 #include "src/support/text/usage_error.hpp"
@@ -43,28 +45,38 @@ std::string gate_text(const TriedGate& gate, const api::Api& api) {
   return file.dump(2) + "\n";
 }
 
-std::vector<std::string> move_secrets_to_environment(api::Api& api) {
+std::vector<std::string> move_secrets_to_environment(TriedGate& gate, api::Api& api, const Secrets& secrets) {
   std::map<std::string, std::string> variables;
-  const auto placeholder_for = [&](const std::string& stem, const std::string& secret) {
+  const auto given = variables_in(gate_text(gate, api));
+  const auto variable_for = [&](const std::string& stem, const std::string& secret) {
+    const auto has_secret = [&](const auto& variable) { return variable.second == secret; };
+    if (const auto same = std::ranges::find_if(variables, has_secret); same != variables.end()) return same->first;
     std::string name = stem;
-    for (int number = 2; variables.try_emplace(name, secret).first->second != secret; ++number) name = stem + "_" + std::to_string(number);
-    return std::string(kVariablePlaceholder) + name + "}";
+    for (int number = 2; given.contains(name) || !variables.try_emplace(name, secret).second; ++number)
+      name = stem + "_" + std::to_string(number);
+    return name;
+  };
+  // A secret that no context escapes gets the usual placeholder. Any other must come back exactly as it was typed.
+  const auto placeholder_for = [&](const std::string& secret) {
+    return std::string(kVariablePlaceholder) + variable_for("CLIO_SECRET", secret) +
+           std::string(percent_encoded(secret) == secret ? "}" : kRawVariableEnd);
   };
   for (std::string& header : api.headers) {
     std::string stem = "CLIO_HEADER_";
     for (const unsigned char c : header.substr(0, header.find(':')))
       stem += std::isalnum(c) != 0 ? static_cast<char>(std::toupper(c)) : '_';
-    header = header_with_secrets_replaced(header, std::bind_front(placeholder_for, stem));
+    const auto in_header = [&](const std::string& secret) { return std::string(kVariablePlaceholder) + variable_for(stem, secret) + "}"; };
+    header = secrets.hidden_in_pattern(header_with_secrets_replaced(header, in_header), placeholder_for);
   }
-  for (std::string* command : {&api.write, &api.read, &api.cas}) {
-    const Secrets secrets(*command);
-    const bool is_plain = command->find(Secrets::kHidden) == std::string::npos;
-    if (api.protocol != api::Protocol::command || !is_plain) continue;
-    *command = secrets.command();
-    for (const std::string& secret : secrets.replaced()) {
-      const std::string unescaped = Regex(R"(\\(["\\$` ]))").replaced_in(secret, "$1");
-      command->replace(command->find(Secrets::kHidden), Secrets::kHidden.size(), placeholder_for("CLIO_SECRET", unescaped));
-    }
+  for (std::string* command : {&gate.servers.server, &gate.servers.first_server, &api.write, &api.read, &api.cas})
+    *command = secrets.hidden_in_command(*command, placeholder_for);
+  gate.servers.leader = secrets.hidden_in_pattern(gate.servers.leader, placeholder_for);
+  for (const auto& [name, value] : variables) setenv(name.c_str(), value.c_str(), 1);
+
+  // In a rule, *** stands for each secret of the requests, however the response encodes it.
+  const Secrets of_requests = api::secrets_of_requests(api);
+  for (auto& [meaning, rules] : api.rules) {
+    for (std::string& rule : rules) rule = secrets.hidden_in_pattern(of_requests.hidden_in(rule), placeholder_for);
   }
   std::vector<std::string> names;
   for (const auto& [name, value] : variables) {

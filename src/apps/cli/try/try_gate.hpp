@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "src/simulator/api/api.hpp"
+#include "src/support/text/secrets.hpp"
 #include "src/testing/record/fields.hpp"
 
 // The gate file (the configuration of `clio gate`) that `clio try` writes and runs.
@@ -27,8 +28,9 @@ struct TriedGate : FieldValues {
 
 [[nodiscard]] std::string gate_text(const TriedGate& gate, const api::Api& api);
 
-/// Replaces the secrets in the headers and in commands by {env.NAME}, and sets these variables in this process. Returns their names.
-[[nodiscard]] std::vector<std::string> move_secrets_to_environment(api::Api& api);
+/// Replaces the test's secrets by {env.NAME}, and sets these variables in this process. Returns their names. `secrets` are those of the
+/// options, which other texts may repeat.
+[[nodiscard]] std::vector<std::string> move_secrets_to_environment(TriedGate& gate, api::Api& api, const Secrets& secrets);
 
 /// Writes `text` to `path`, and returns the file's name. If `path` is empty, tries clio-try.json, clio-try-2.json and so on. An existing
 /// file is never overwritten, but is reused if it has the same content. Throws UsageError.

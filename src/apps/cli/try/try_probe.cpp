@@ -9,6 +9,7 @@
 #include "src/simulator/servers/system_run.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/support/text/words.hpp"
+#include "src/testing/record/test_secrets.hpp"
 #include "src/testing/subjects/fault_profiles.hpp"
 
 namespace clio {
@@ -77,7 +78,8 @@ std::optional<Probed> probe_store(const TriedGate& gate, const api::Api& api, co
       return Probed{.api = api::api_in(Members(outcome["api"], "api")),
                     .operations = affordable_operations(probe.work / outcome["requests"].get<std::uint64_t>()),
                     .warm_up = std::chrono::ceil<std::chrono::seconds>(std::chrono::milliseconds(outcome["formed_after_ms"])),
-                    .likely_token = outcome["likely_token"]};
+                    .likely_token = outcome["likely_token"],
+                    .secrets = secrets_in(field_values(test))};
     }
     if (!question.empty() && outcome["has_read_back"] == false) break;
     question = outcome["question"];

@@ -14,6 +14,7 @@ struct Probed {
   std::optional<std::size_t> operations;  ///< how many a run can afford; nullopt if the store is fast enough for the usual number
   std::chrono::seconds warm_up{0};        ///< how long the cluster needs to form
   std::string likely_token;               ///< see api::Learnt
+  Secrets secrets;                        ///< those in the options
 };
 
 /// Validates the options, starts the servers without faults, and learns their responses. Returns nullopt after a signal. Throws UsageError,

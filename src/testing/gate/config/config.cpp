@@ -8,6 +8,7 @@
 #include <limits>
 #include <set>
 
+#include "src/testing/gate/config/kept_secret.hpp"
 #include "src/testing/gate/config/subject_reader.hpp"
 #include "src/testing/gate/config/without_effect.hpp"
 #include "src/testing/subjects/subject_of.hpp"
@@ -39,6 +40,7 @@ class Reader {
     Members members(json_, "", "the configuration");
     if (const Json& version = members.required("clio_gate"); version != 1) expected("clio_gate", version, "1, the version of this format");
     (void)members.find("$schema");  // for editors
+    if (const auto name = name_with_secret(text_)) throw WrongMember{Json(*name).dump() + " contains a secret, but results show names and paths in full; remove the secret"};
     config_.name = members.text("name");
     if (const Json* seeds = members.find("seeds")) read_seeds(*seeds);
     config_.run_twice = members.ratio("run_twice", config_.run_twice);
@@ -97,6 +99,7 @@ class Reader {
     for (Case& one : cases_of_subject(subject, where, shared_)) {
       if (!cases_.insert(one.name()).second) throw WrongMember{where + " defines the case \"" + one.name() + "\", which another subject already defines"};
       one.line = line;
+      if (!one.advice.empty()) one.advice = without_secrets_of(text_, one.advice);
       config_.cases.push_back(std::move(one));
     }
   }
@@ -172,7 +175,7 @@ Result<Config, std::string> read_config(std::string_view text) {
   try {
     return Reader(text).read();
   } catch (const WrongMember& wrong) {
-    return Unexpected(wrong.message);
+    return Unexpected(without_secrets_of(text, wrong.message));
   }
 }
 

@@ -6,7 +6,6 @@
 #include <nlohmann/json.hpp>
 
 #include "src/simulator/compose/variables.hpp"
-#include "src/simulator/servers/run_secrets.hpp"
 #include "src/simulator/servers/server_file.hpp"
 #include "src/support/json/members.hpp"
 #include "src/support/text/joined.hpp"
@@ -14,7 +13,7 @@
 #include "src/testing/gate/run.hpp"
 #include "src/testing/record/description_rules.hpp"
 #include "src/testing/record/fields.hpp"
-#include "src/testing/record/replay_options.hpp"
+#include "src/testing/record/test_secrets.hpp"
 
 namespace clio::gate {
 namespace {
@@ -28,10 +27,9 @@ bool is_new_default(const Difference& one) {
 }
 
 /// A file that cannot be read adds nothing. Its runs say what is wrong with it.
-void describe_server_file(const ServersToRun& servers, Described& parts) try {
+void describe_server_file(const ServersToRun& servers, const Secrets& secrets, Described& parts) try {
   const Result<std::string, std::string> text = server_file_text(servers);
   if (!text) return;
-  const Secrets secrets = secrets_of(servers);
   std::optional<compose::OutsideValues> outside;
   if (servers.compose.is_used()) outside.emplace(servers.compose, *text);
   const nlohmann::ordered_json leaves = parsed(*text).flatten();
@@ -45,7 +43,7 @@ void describe_server_file(const ServersToRun& servers, Described& parts) try {
   return;
 }
 
-void describe_fields(const TestDescription& test, Described& parts) {
+void describe_fields(const TestDescription& test, const Secrets& secrets, Described& parts) {
   const FieldValues values = field_values(test);
   for (const TestField& field : test_fields()) {
     for (const TestField::Texts& arguments : field.is_compared ? field.arguments(values) : std::vector<TestField::Texts>()) {
@@ -53,7 +51,7 @@ void describe_fields(const TestDescription& test, Described& parts) {
       part += (part.empty() ? "" : ", ") + (arguments.empty() ? "yes" : arguments.back());
     }
   }
-  if (values.servers.has_file()) describe_server_file(values.servers, parts);
+  if (values.servers.has_file()) describe_server_file(values.servers, secrets, parts);
 }
 
 void describe_settings(const TestDescription& test, Described& parts) {
@@ -93,9 +91,10 @@ Described described_test(const TestDescription& test) {
                   {"limits.memory", std::to_string(memory_mib) + " MiB"},
                   {"limits.run", std::to_string(run.count()) + " ms"},
                   {"limits.shrink", std::to_string(shrink.count()) + " ms"}};
-  if (const auto* const command = std::get_if<HistoryCommand>(&what)) parts["command"] = Secrets(command->line).command();
-  if (const auto* const nodes = std::get_if<MaelstromProgram>(&what)) parts["maelstrom"] = Secrets(nodes->options).command();
-  if (test.is(kWithClients)) describe_fields(without_passwords(test), parts);
+  const TestDescription shown = without_passwords(test);
+  if (const auto* const command = std::get_if<HistoryCommand>(&shown.what)) parts["command"] = command->line;
+  if (const auto* const nodes = std::get_if<MaelstromProgram>(&shown.what)) parts["maelstrom"] = nodes->options;
+  if (test.is(kWithClients)) describe_fields(shown, secrets_of(test), parts);
   if (test.is(kWithClients | kProtocol)) describe_settings(test, parts);
   describe_reading(reading, parts);
   std::erase_if(parts, [](const auto& part) { return part.second.empty(); });

@@ -13,6 +13,7 @@
 #include <cmath>
 
 #include "src/testing/gate/results/checks.hpp"
+#include "src/testing/record/test_secrets.hpp"
 
 namespace clio::gate {
 namespace {
@@ -120,7 +121,7 @@ CaseResult blank_result(const Case& one) {
   if (!one.simulated() && one.has_script_invariant() && one.expect.invariants)
     described.remarks.push_back({"invariant-not-called", R"(only the simulator calls the script's invariant(); set "runtime" to "sim", or "invariants" to false)"});
   return {.name = one.name(), .subject = one.subject, .workload = one.workload, .faults = one.faults, .source = one.source(), .canary = one.canary, .line = one.line,
-          .options = described.command + described.options, .expect = one.expect, .simulated_servers = one.simulated_servers(), .remarks = described.remarks,
+          .options = described.command + described.options, .expect = without_passwords(one).expect, .simulated_servers = one.simulated_servers(), .remarks = described.remarks,
           .scale_us = static_cast<std::uint64_t>(described.scale), .seeds_per_start = one.given.seeds_per_start,
           .survey_failure = one.runs->survey_failure() != nullptr ? one.runs->survey_failure()->what : "", .description = described_test(one), .calibration = described.calibration};
 }
