@@ -73,9 +73,9 @@ Json extra_hosts_of(const Service& service) {
   const Json& given = field_of(service.fields, "extra_hosts");
   Json entries;
   for (const auto& [name, value] : given.items()) {
-    std::string entry = (given.is_object() ? name + "=" : "") + value.get<std::string>();
-    replace_all(entry, "host-gateway", "172.17.0.1");
-    entries.push_back(entry);
+    const std::string entry = (given.is_object() ? name + "=" : "") + value.get<std::string>();
+    const std::size_t address = entry.find_last_of("=:") + 1;
+    entries.push_back(entry.substr(address) == "host-gateway" ? entry.substr(0, address) + "172.17.0.1" : entry);
   }
   return entries;
 }

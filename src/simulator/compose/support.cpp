@@ -93,6 +93,9 @@ void check_fields(const Service& service, IgnoredFields& ignored) {
 }
 
 void check_mounts(const Json& model, const Service& service, IgnoredFields& ignored) {
+  for (const Json& folder : field_of(service.fields, "tmpfs")) {
+    if (folder.get<std::string>().contains("size=")) ignored.add(service, "tmpfs.size");
+  }
   std::set<std::string> volumes;
   for (const Json& given : field_of(service.fields, "volumes")) {
     const Json mount = effective_mount(model, given);
@@ -102,6 +105,9 @@ void check_mounts(const Json& model, const Service& service, IgnoredFields& igno
     const bool is_socket = source.ends_with(".sock") || std::filesystem::is_socket(source);
     if (type == "bind" && is_socket) reject(service.name, "volumes", "nodes cannot reach the machine's socket " + source);
     if (type != "bind" && type != "volume" && type != "tmpfs") reject(service.name, "volumes", "it has a mount of the type " + type);
+    const Json& options = field_of(field_of(field_of(model, "volumes"), source), "driver_opts");
+    if (type == "tmpfs" && (!is_unset(field_of(field_of(mount, "tmpfs"), "size")) || options.dump().contains("size=")))
+      ignored.add(service, "tmpfs.size");
     if (type == "volume")
       ignored.add_others(service, field_of(field_of(model, "volumes"), source), "volumes.", {"name", "labels", "driver"});
   }
@@ -130,6 +136,19 @@ void check_shared_volumes(const Json& model, const std::vector<Service>& service
   }
 }
 
+/// A job that only `docker compose run` starts changes nothing.
+void check_top_level(const Json& model) {
+  constexpr std::string_view kKnown[] = {"configs", "jobs", "models", "name", "networks", "secrets", "services", "version", "volumes"};
+  for (const auto& [name, value] : model.items()) {
+    if (!is_unset(value) && !name.starts_with("x-") && std::ranges::count(kKnown, name) == 0)
+      throw WrongMember{name + " is not supported, because the simulator cannot honour it"};
+  }
+  for (const auto& [name, job] : field_of(model, "jobs").items()) {
+    if (!is_unset(field_of(field_of(job, "triggers"), "schedule")))
+      throw WrongMember{"jobs." + name + " is not supported, because Clio runs no jobs on a schedule. Make it a service, or remove it"};
+  }
+}
+
 void check_name_servers(const Service& service, const std::vector<Service>& services) {
   for (const Service& other : services) {
     for (const Json& network : field_of(other.fields, "networks")) {
@@ -143,6 +162,7 @@ void check_name_servers(const Service& service, const std::vector<Service>& serv
 }  // namespace
 
 std::vector<std::string> check_support(const Json& model, const std::vector<Service>& services) {
+  check_top_level(model);
   IgnoredFields ignored;
   for (const Service& service : services) {
     check_fields(service, ignored);
@@ -150,7 +170,9 @@ std::vector<std::string> check_support(const Json& model, const std::vector<Serv
     check_name_servers(service, services);
   }
   check_shared_volumes(model, services);
-  return ignored.warnings();
+  std::vector<std::string> warnings = ignored.warnings();
+  for (const auto& [name, job] : field_of(model, "jobs").items()) warnings.push_back("Clio does not run the job " + name);
+  return warnings;
 }
 
 }  // namespace clio::compose

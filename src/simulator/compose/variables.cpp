@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "base/json/configuration_text.hpp"
@@ -21,22 +22,45 @@ std::string text_if_readable(const std::filesystem::path& file) {
   return text ? *text : "";
 }
 
+using Variables = std::map<std::string, std::string>;
+
+/// Replaces $NAME, ${NAME}, ${NAME:-DEFAULT} and their relatives. The environment takes precedence over the file's earlier lines. Adds
+/// the values that it inserts to `values`.
+std::string interpolated(std::string text, const Variables& earlier, std::vector<std::string>& values) {
+  static const Regex kInnermost(R"(\$(\{([A-Za-z_]\w*)(:?([-+?])([^{}$]*))?\}|([A-Za-z_]\w*)))");
+  constexpr int kReferencesMax = 100;
+  for (int count = 0; count < kReferencesMax; ++count) {
+    const std::vector<Regex::Match> references = kInnermost.matches_in(text);
+    if (references.empty()) break;
+    const Regex::Match& reference = references.front();
+    const std::string name = reference[2] + reference[6];
+    const char* const set = std::getenv(name.c_str());
+    const std::string& value = values.emplace_back(set != nullptr ? set : earlier.contains(name) ? earlier.at(name) : "");
+    const bool takes_other = reference[4] == (value.empty() ? "-" : "+");
+    text.replace(text.find(reference[0]), reference[0].size(), takes_other ? reference[5] : value);
+  }
+  return text;
+}
+
 /// The syntax is that of "Env_file format" in the Compose specification. A value may be quoted, or be followed by a comment.
 std::vector<std::string> values_in_env_file(const std::filesystem::path& file) {
-  static const Regex kName(R"((^|\n)[ \t]*(export[ \t]+)?[\w.-]+[ \t]*[=:][ \t]*)");
+  static const Regex kName(R"((^|\n)[ \t]*(export[ \t]+)?([\w.-]+)[ \t]*[=:][ \t]*)");
   const std::string text = text_if_readable(file);
   std::vector<std::string> values;
+  Variables earlier;
   std::size_t begin = 0;
   for (const Regex::Match& name : kName.matches_in(text)) {
     begin = text.find(name[0], begin) + name[0].size();
+    std::string value;
     if (text[begin] == '"' || text[begin] == '\'') {
-      std::string& value = values.emplace_back();
       for (std::size_t i = begin + 1; i < text.size() && text[i] != text[begin]; ++i)
         value += text[i] == '\\' && text[i + 1] == text[begin] ? text[++i] : text[i];
-      continue;
+    } else {
+      value = text.substr(begin, std::min(text.find('\n', begin), text.find(" #", begin)) - begin);
+      value.erase(value.find_last_not_of(" \t\r") + 1);
     }
-    const std::string value = text.substr(begin, std::min(text.find('\n', begin), text.find(" #", begin)) - begin);
-    values.push_back(value.substr(0, value.find_last_not_of(" \t\r") + 1));
+    earlier[name[3]] = text[begin] == '\'' ? value : interpolated(value, earlier, values);
+    values.insert(values.end(), {value, earlier[name[3]]});
   }
   return values;
 }

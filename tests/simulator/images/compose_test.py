@@ -91,6 +91,22 @@ class Translation(ComposeTest):
         waiting = {"db": {"image": "db"}, "web": {"image": "web", "depends_on": {"db": {"condition": "service_healthy"}}}}
         self.assertIn('db has no "healthcheck"', self.translated(waiting, status=2))
 
+    def test_the_size_of_a_tmpfs_gets_a_warning(self):
+        volumes = {"fast": {"driver_opts": {"type": "tmpfs", "o": "size=64k"}}}
+        services = {"a": {"image": "a", "tmpfs": ["/run:size=64k"]}, "b": {"image": "b", "volumes": [{"type": "tmpfs", "target": "/run", "tmpfs": {"size": "1"}}]},
+                    "c": {"image": "c", "volumes": [{"type": "volume", "source": "fast", "target": "/run"}]}}
+        self.assertEqual(self.translated(services, volumes=volumes)["warnings"], ["Clio ignores tmpfs.size of a, b and c"])
+
+    def test_no_top_level_element_is_dropped_in_silence(self):
+        services = {"a": {"image": "a"}}
+        self.assertEqual(self.translated(services, jobs={"migrate": {"triggers": {"manual": True}}})["warnings"], ["Clio does not run the job migrate"])
+        self.assertIn("jobs.sync is not supported", self.translated(services, status=2, jobs={"sync": {"triggers": {"schedule": [{"cron": "* * * * *"}]}}}))
+        self.assertIn("later is not supported", self.translated(services, status=2, later={"a": 1}))
+
+    def test_only_the_address_host_gateway_stands_for_the_machine(self):
+        file = self.translated({"a": {"image": "a", "extra_hosts": ["my-host-gateway=host-gateway"]}})
+        self.assertEqual(file["roles"]["a"]["containers"][0]["extra_hosts"], ["my-host-gateway=172.17.0.1"])
+
     def test_resource_limits_get_a_warning(self):
         (self.mock / "warnings").write_text('time="now" level=warning msg="The \\"TAG\\" variable is not set."\n')
         services = {"a": {"image": "a", "mem_limit": "1", "tmpfs": ["/run"], "labels": {"a": "b"}, "tty": False,

@@ -10,14 +10,14 @@ CLIENT = r"""sed -u '/"write"/s/.*"id": *\([0-9]*\).*/{"id": \1, "status": "ok"}
 COMPOSE_FILE = """services:
   db:
     image: tools
-    command: [sh, -c, 'echo "$$0 $${DSN%@*} $$COOKIE $$MODE"; exec sleep 100000', "${FROM_SHELL}"]
+    command: [sh, -c, 'echo "$$0 $${DSN%@*} $$COOKIE $$MODE $$1"; exec sleep 100000', "${FROM_SHELL}", "${JOINED}"]
     environment:
       DSN: "user/${IN_DSN}@tcp(db)"
       MODE: ordinary
       PIN: ${PIN}
     env_file: db.env
 """
-SERVICE = {"image": "tools", "command": ["sh", "-c", 'echo "$$0 $${DSN%@*} $$COOKIE $$MODE"; exec sleep 100000', "shell-secret"],
+SERVICE = {"image": "tools", "command": ["sh", "-c", 'echo "$$0 $${DSN%@*} $$COOKIE $$MODE $$1"; exec sleep 100000', "shell-secret", "x7zCrossing77"],
            "environment": {"DSN": "user/dsn secret@tcp(db)", "MODE": "ordinary", "PIN": "x7z", "COOKIE": "file-secret"}}
 
 
@@ -25,7 +25,7 @@ class Variables(ImageTest):
     def test_no_value_is_saved(self):
         self.add_to_engine("tools", [with_shell("sleep")])
         (self.folder / "compose.yaml").write_text(COMPOSE_FILE)
-        (self.folder / ".env").write_text("# comment\r\nexport IN_DSN='dsn secret' # quoted\r\nPIN=x7z\r\n")
+        (self.folder / ".env").write_text("# comment\r\nexport IN_DSN='dsn secret' # quoted\r\nPIN=x7z\r\nJOINED=${PIN}Crossing${NONE:-77}\r\n")
         (self.folder / "db.env").write_text("COOKIE=file-secret\n")
         (self.mock / "model").write_text(json.dumps({"name": "shop", "services": {"db": SERVICE}}))
         (self.mock / "docker").write_text((self.mock / "docker").read_text().replace('cat "$3"', 'cat "$here/model"'))
@@ -35,7 +35,7 @@ class Variables(ImageTest):
 
         said = self.clio(1, "gate", "gate.json")
         files = {path: path.read_text(errors="replace") for path in (self.folder / "clio-gate").rglob("*") if path.is_file()}
-        for secret in "shell-secret", "dsn secret", "file-secret", "x7z":
+        for secret in "shell-secret", "dsn secret", "file-secret", "x7z", "Crossing":
             self.assertEqual([path for path, text in {**files, "output": said}.items() if secret in text], [], secret)
         run = next(self.folder.glob("clio-gate/latest/runs/*/seed-1"))
         self.assertIn("*** user/*** *** ordinary", (run / "logs/db-server.log").read_text())
