@@ -61,6 +61,10 @@ class Copies(RecipeTest):
         copied = {file.name: file.read_bytes() for file in (self.folder / "a/b").iterdir() if not file.is_symlink()}
         self.assertEqual(copied, {file.name: file.read_bytes() for file in (RECIPES / "mysql").iterdir() if file.is_file()})
 
+    def test_one_that_does_not_fit_on_the_disk_is_removed(self):
+        self.assertIn("cannot copy the recipe", self.call(2, "sh", "-c", 'trap "" XFSZ; ulimit -f 0; exec "$CLIO" recipe copy mysql copy'))
+        self.assertEqual(list(self.folder.iterdir()), [])
+
     def test_they_replace_nothing(self):
         (self.folder / "gate.json").write_text("mine")
         self.assertIn("expected a new or empty directory", self.clio(2, "recipe", "copy", "mysql", "."))

@@ -93,10 +93,17 @@ void copy_recipe(const Recipe& recipe, const fs::path& target, std::ostream& out
   for (const fs::path& file : fs::directory_iterator(recipe.folder)) {
     if (file.filename() != "__pycache__" && file.filename() != "clio-gate") files.push_back(file);
   }
-  fs::create_directories(target);
-  for (const fs::path& file : files) {
-    fs::copy(file, target / file.filename(), fs::copy_options::recursive);  // follows the links to shared files
-    fs::permissions(target / file.filename(), fs::perms::owner_write, fs::perm_options::add);
+  const bool is_new = fs::create_directories(target);
+  try {
+    for (const fs::path& file : files) {
+      fs::copy(file, target / file.filename(), fs::copy_options::recursive);  // follows the links to shared files
+      fs::permissions(target / file.filename(), fs::perms::owner_write, fs::perm_options::add);
+    }
+  } catch (const fs::filesystem_error&) {  // a partial copy would look like a recipe, and prevent another attempt
+    std::error_code ignored;
+    for (const fs::path& file : files) fs::remove_all(target / file.filename(), ignored);
+    if (is_new) fs::remove(target, ignored);
+    throw;
   }
   const fs::path shown = target.has_parent_path() ? target : "." / target;
   out << "Read " << (target / "README.md").string() << ". To run the copy: clio recipe run " << shell_quoted(shown.string()) << "\n";
