@@ -73,12 +73,14 @@ std::string remark_on_moving_clients(const std::string& api_text, const History&
     return finding +
            "It wrote elsewhere because its own node rejects writes. If clients must read where they write, pass --reads primary to clio "
            "try.";
-  const std::string option = "If clients must stay at one node, pass --reads sticky to clio try, or set \"reads\" in the gate's \"api\".";
-  if (api.token.empty()) return finding + option + " If they must carry a token, pass --token FIELD.";
+  if (api.token.empty())
+    return finding +
+           "If clients must stay at one node, pass --reads sticky to clio try, or set \"reads\" in the gate's \"api\". If they must carry "
+           "a token, pass --token FIELD.";
   for (const Kind kind : {Kind::read, Kind::write}) {
     if (!sends_token(api, kind)) return finding + "The template for " + std::string(name_of(kind)) + "s has no {token}.";
   }
-  return finding + "It sent its token. " + option;
+  return finding + "It sent its token.";
 }
 
 std::string remark_on_wrapped_values(const History& history) {

@@ -73,6 +73,7 @@ class Tokens(CausalTest):
     def test_a_read_that_checks_only_part_of_the_token_is_found(self):
         said = self.try_store(1, "causal 6", *TOKENS["body"], "--seeds", "4")
         self.assertIn(MOVED + ". It sent its token", said)
+        self.assertNotIn("--reads sticky", said)
         self.assertIn("same bytes", self.run_command(1, CLIO, "replay", *self.folder.glob("clio-gate/latest/*/store-faults*/seed-*")))
 
     def test_a_failure_says_that_reads_carry_no_token(self):
