@@ -153,11 +153,15 @@ std::string field_of(const Tokens& tokens, std::size_t place) {
   return "number";
 }
 
-bool is_node_name(const Tokens& tokens, std::size_t place) {
-  static const std::set<std::string> kFields{"coordinator", "host", "leader", "node", "owner", "primary", "replica", "server"};
+bool is_word_of_field(const Tokens& tokens, std::size_t place) {
   if (place < 2 || !is_word_character(tokens[place].text.front())) return false;
   const std::string& separator = tokens[place - (tokens[place - 1].text == "\"" ? 2 : 1)].text;
-  return (separator == ":" || separator == "=") && kFields.contains(last_word_of(field_of(tokens, place)));
+  return separator == ":" || separator == "=";
+}
+
+bool is_node_name(const Tokens& tokens, std::size_t place) {
+  static const std::set<std::string> kFields{"coordinator", "host", "leader", "node", "owner", "primary", "replica", "server"};
+  return is_word_of_field(tokens, place) && kFields.contains(last_word_of(field_of(tokens, place)));
 }
 
 bool is_status_code(const Tokens& tokens, std::size_t place) {

@@ -33,6 +33,8 @@ using Tokens = std::vector<Token>;
 /// Returns the name of the field that `tokens[place]` belongs to, such as "term" for the 7 in `"term": 7`. The name is the nearest
 /// preceding word, or "number" if there is none.
 [[nodiscard]] std::string field_of(const Tokens& tokens, std::size_t place);
+/// True if `tokens[place]` is a word that directly follows a field's name and ":" or "=".
+[[nodiscard]] bool is_word_of_field(const Tokens& tokens, std::size_t place);
 /// True if `tokens[place]` names a node, because it is the value of a field such as "leader". Such a token may vary between responses.
 [[nodiscard]] bool is_node_name(const Tokens& tokens, std::size_t place);
 /// True if `tokens[place]` is the number in a field such as "code", which says whether a request has succeeded.

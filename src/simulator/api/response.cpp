@@ -20,6 +20,12 @@ namespace {
 
 using State = Response::State;
 
+/// The status of an HTTP server error shows that its long page is not a result.
+Response too_long(std::string_view http = {}) {
+  const bool is_server_error = http.starts_with("HTTP/1.0 5") || http.starts_with("HTTP/1.1 5");
+  return {is_server_error ? State::malformed : State::too_long, "the response is larger than 16 KiB"};
+}
+
 /// Web frameworks add these headers by themselves, so they say nothing about an operation. A hyphen at an end stands for any text.
 bool is_routine_header(const std::string& name) {
   static constexpr std::array kNames{"-Correlation-Id",
@@ -73,6 +79,7 @@ std::string with_strict_head(std::string_view bytes) {
 
 Response parse_http(std::string_view bytes, bool is_closed) {
   namespace http = boost::beast::http;
+  const std::string_view whole = bytes;
   std::optional<http::response_parser<http::string_body>> parser;
   while (!parser || parser->get().result_int() / 100 == 1) {  // an interim response precedes the final one
     parser.emplace().header_limit(kResponseBytesMax);
@@ -81,7 +88,7 @@ Response parse_http(std::string_view bytes, bool is_closed) {
       boost::system::error_code error;
       bytes.remove_prefix(parser->put(boost::asio::buffer(bytes.data(), bytes.size()), error));
       if (error == http::error::need_more) return {};
-      if (error == http::error::body_limit) return {State::malformed, "the response is larger than 16 KiB"};
+      if (error == http::error::body_limit) return too_long(whole);
       if (error) return {State::malformed, "the response is not HTTP (" + error.message() + ")"};
     }
     if (!parser->is_done() && !(is_closed && parser->is_header_done() && parser->need_eof())) return {};
@@ -138,7 +145,7 @@ std::string one_line(std::string_view bytes) {
 }
 
 Response parse_response(Protocol protocol, std::string_view bytes, bool is_closed) {
-  if (bytes.size() > kResponseBytesMax) return {State::malformed, "the response is larger than 16 KiB"};
+  if (bytes.size() > kResponseBytesMax) return too_long(bytes);
   if (bytes.empty()) return {};
   if (protocol == Protocol::http) return parse_http(with_strict_head(bytes), is_closed);
   if (protocol == Protocol::resp) return parse_resp(bytes);
@@ -147,7 +154,7 @@ Response parse_response(Protocol protocol, std::string_view bytes, bool is_close
 }
 
 Response response_of_command(int exit_status, const std::string& output, const std::string& errors) {
-  if (output.size() + errors.size() > kResponseBytesMax) return {State::malformed, "the response is larger than 16 KiB"};
+  if (output.size() + errors.size() > kResponseBytesMax) return too_long();
   const std::string plain = one_line("exit " + std::to_string(exit_status) + " " + one_line(output));
   if (errors.empty()) return {.state = State::framed, .text = plain, .body = output};
   return {.state = State::framed, .text = one_line(plain + " " + one_line(errors)), .without_errors = plain, .body = output};

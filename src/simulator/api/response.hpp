@@ -20,6 +20,7 @@ struct Response {
     unsent,      ///< the request has certainly not reached the server
     incomplete,  ///< more bytes are needed
     malformed,
+    too_long,  ///< it has more than kResponseBytesMax bytes, and may have been a result
     unframed,  ///< the response ended only because no more data arrived or the connection closed, so it may be truncated
     framed
   };
@@ -29,7 +30,7 @@ struct Response {
   std::string without_errors = {};  ///< for a command that wrote to its standard error: `text` without that part
   std::string body = {};            ///< the HTTP body, the lines or the command's output, as received
   std::vector<std::pair<std::string, std::string>> headers = {};  ///< all HTTP headers, as names and values
-  std::optional<std::string> token = {};                          ///< the value of Api::token as JSON, unless it is absent or null
+  std::optional<std::string> token = {};  ///< the value of Api::token as JSON, unless it is absent or null; kNoToken for a deleted cookie
 
   [[nodiscard]] bool has_arrived() const { return state == State::unframed || state == State::framed; }
 };

@@ -5,9 +5,11 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <deque>
 #include <functional>
+#include <tuple>
 
 #include "base/json/shallow_json.hpp"
 #include "base/text/utf8.hpp"
+#include "src/simulator/api/cookies.hpp"
 #include "src/simulator/api/pattern.hpp"
 
 namespace clio::api {
@@ -43,9 +45,7 @@ bool may_report_failure(const Field& field, Kind kind) {
   return has_error_word(tokens_of(field.text)) || (kind != Kind::read && is_blank);
 }
 
-}  // namespace
-
-std::vector<Field> fields_of(const Response& response) {
+std::vector<Field> members_and_headers(const Response& response) {
   using OrderedJson = nlohmann::ordered_json;
   std::vector<Field> fields;
   const OrderedJson body = parse_shallow<OrderedJson>(response.body, nullptr, false);
@@ -57,22 +57,42 @@ std::vector<Field> fields_of(const Response& response) {
         fields.push_back({name, value, one_line(OrderedJson(name).dump() + ":" + nlohmann::json(value).dump())});
     }
   }
-  std::vector<Field> cookies;
   for (const auto& [name, value] : response.headers) {
-    if (first_invalid_utf8(value)) continue;
-    fields.push_back({name, value, one_line(std::string(name).append(": ").append(value))});
-    const std::string cookie = value.substr(0, value.find(';'));
-    const std::size_t equals = cookie.find('=');
-    if (boost::iequals(name, "Set-Cookie") && equals != std::string::npos)
-      cookies.push_back({cookie.substr(0, equals), cookie.substr(equals + 1), fields.back().text});
+    if (!first_invalid_utf8(value)) fields.push_back({name, value, one_line(std::string(name).append(": ").append(value))});
   }
-  fields.insert(fields.end(), cookies.begin(), cookies.end());
+  return fields;
+}
+
+/// Names of cookies are case-sensitive, but the requests may show how the token's cookie is spelt. Of several cookies with that name, a
+/// server reads the one with the longest path. Without a Path attribute, a path depends on the request, so the later cookie is taken.
+std::optional<std::string> token_in_cookies(const Response& response, const Api& api, Kind kind) {
+  const std::string request = template_for(api, kind), headers = joined(api.headers, "");
+  const std::size_t begin = std::min(request.find('/'), request.size());
+  const std::string path = request.substr(begin, request.find_first_of("? ", begin) - begin);
+  const auto rank = [&](const Cookie& cookie) { return std::tuple(cookie.is_for(path), !cookie.has_expired, cookie.path.size()); };
+  std::optional<Cookie> best;
+  for (const Cookie& cookie : cookies_of(response)) {
+    const bool is_token =
+        cookie.name == api.token || (boost::iequals(cookie.name, api.token) && headers.contains(cookie.name + "={token}"));
+    if (is_token && (!best || rank(cookie) >= rank(*best))) best = cookie;
+  }
+  if (!best || (best->has_expired && !best->is_for(path))) return std::nullopt;
+  return best->has_expired ? kNoToken : nlohmann::json(best->value).dump();
+}
+
+}  // namespace
+
+std::vector<Field> fields_of(const Response& response) {
+  std::vector<Field> fields = members_and_headers(response);
+  for (const Cookie& cookie : cookies_of(response)) {
+    if (!cookie.has_expired) fields.push_back({cookie.name, cookie.value, "Set-Cookie: " + cookie.name + "=" + cookie.value});
+  }
   return fields;
 }
 
 Response with_fields_set_aside(Response response, const Api& api, Kind kind) {
   if (api.token.empty() && api.varies.empty()) return response;
-  for (const Field& field : fields_of(response)) {
+  for (const Field& field : members_and_headers(response)) {
     const auto is_named = [&](const std::string& name) { return boost::iequals(name, field.name); };
     const bool is_token = is_named(api.token) && !response.token;
     if (is_token && !field.value.is_null()) response.token = source_of(field, response.body);
@@ -80,6 +100,7 @@ Response with_fields_set_aside(Response response, const Api& api, Kind kind) {
     erase_field(response.text, field.text);
     erase_field(response.without_errors, field.text);
   }
+  if (!response.token) response.token = token_in_cookies(response, api, kind);
   return response;
 }
 

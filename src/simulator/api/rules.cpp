@@ -52,6 +52,12 @@ RuleSet::RuleSet(const Api& api) : protocol_(api.protocol) {
 }
 
 Interpretation RuleSet::interpret(const Request& request, const Response& response) const {
+  if (response.state == Response::State::too_long) {
+    const auto ignores_it = [&](const Rule& rule) {
+      return rule.meaning == Meaning::unknown && match(rule.pattern, tokens_of(response.text));
+    };
+    if (std::ranges::none_of(of_kind(request.kind), ignores_it)) return {.unmatched = response.text, .changed_field = run::kTooLong};
+  }
   if (!response.has_arrived()) return {};
   const Tokens tokens = masked(response.text, request.key);
   for (const auto& [meaning, pattern] : of_kind(request.kind)) {

@@ -17,7 +17,7 @@ struct Interpretation {
   /// If the response matches no rule but might mean success, this is a pattern that Clio can suggest as a new rule. Otherwise it is empty.
   std::string unmatched = {};
   /// Says why an unmatched response prevents a pass; empty if it does not. This is kOtherValue, kLikeSuccess, kLikeMissing, kNotAnError,
-  /// or the name of a field, such as "term", whose number or node name differs from a rule.
+  /// kTooLong, or the name of a field, such as "term", whose number or node name differs from a rule.
   std::string changed_field = {};
   std::optional<Meaning> resembled = {};  ///< the meaning of the rule to which `changed_field` refers
 };

@@ -31,6 +31,15 @@ std::optional<std::size_t> place_of_latest_value(const Family& family) {
   return std::ranges::max_element(hits, {}, &decltype(hits)::value_type::second)->first;
 }
 
+/// True for a number in a list or an object, as in "clock":{"n0":3}. Such an entry may be 0 in a success.
+bool is_entry_of_field(const Tokens& tokens, std::size_t place) {
+  const std::string field = field_of(tokens, place);
+  for (std::size_t i = place; i > 0 && tokens[i - 1].text != field; --i) {
+    if (tokens[i - 1].text == "[" || tokens[i - 1].text == "{") return true;
+  }
+  return false;
+}
+
 /// Adds a shape for each pattern that the responses of the family have.
 void add_shapes(const Family& family, std::size_t first_place, const std::vector<std::string>& varying_fields, std::vector<Shape>& shapes) {
   const Kind kind = family.front().first->request.kind;
@@ -48,8 +57,9 @@ void add_shapes(const Family& family, std::size_t first_place, const std::vector
       const bool is_code = is_status_code(tokens, i);
       if (token.has_digit() && wildcard.empty() && varies[i] && token.text != "0" && !is_code)
         wildcard = token.is_positive_number() ? "{number}" : "{numeric}";
-      if ((token.has_digit() || is_node_name(tokens, i)) && std::ranges::count(varying_fields, field_of(tokens, i)) > 0)
-        wildcard = "{word}";
+      if (wildcard == "{number}" && is_entry_of_field(tokens, i)) wildcard = "{numeric}";
+      const bool may_vary = token.has_digit() || (is_word_of_field(tokens, i) && !is_error_word(token));
+      if (may_vary && std::ranges::count(varying_fields, field_of(tokens, i)) > 0) wildcard = "{word}";
       if (!wildcard.empty()) pattern[i].text = wildcard;
     }
     by_text.try_emplace(text_of(pattern), Shape{kind, pattern}).first->second.seen.push_back(one);

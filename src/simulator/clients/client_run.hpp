@@ -141,6 +141,7 @@ struct ClientRunResult {
   std::vector<run::Contacts> contacts;  ///< by the id of an operation in the history; it may be shorter
   std::vector<OpId> final_reads;        ///< of a run that came to its end; see ClientRunHooks::recorded
   std::vector<FailedCheck> failed_checks;
+  std::string own_limit;                ///< the limit of Clio's that leaves the run without a verdict, if there is one
 
   /// Whether no server has exited, and no assertion or check has failed.
   [[nodiscard]] bool is_intact() const { return exits.empty() && assertions.empty() && failed_checks.empty(); }

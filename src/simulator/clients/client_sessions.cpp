@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/text/utf8.hpp"
+#include "src/simulator/run/finding.hpp"
 #include "src/simulator/scenario/time_units.hpp"
 
 namespace clio {
@@ -17,6 +18,19 @@ std::string exchange_of(const SessionClient& client) {
   const std::string request = text_of(client.request());
   return "\n  request:  " + shortened(request.substr(0, request.size() - 1), kShownMax) +
          "\n  response: " + shortened(client.answered(), kShownMax);
+}
+
+void note_long_response(const SessionClient::Reply& reply, std::vector<Warning>& remarks) {
+  if (std::ranges::count(remarks, run::kLongResponse, &Warning::code) > 0) return;
+  if (!reply && reply.error().is_too_long)
+    remarks.push_back({run::kLongResponse, "a client " + reply.error().why + ", which is Clio's limit"});
+  if (reply && reply->changed_field == run::kTooLong) {
+    remarks.push_back({run::kLongResponse,
+                       "a response was larger than 16 KiB, which is the limit of Clio's built-in client. Make the responses smaller, or "
+                       "write a client (docs/own-server.md). If "
+                       "such a response guarantees nothing, pass --unknown '" +
+                           reply->unmatched + "' to clio try, or add that text to \"unknown\" in the gate"});
+  }
 }
 
 }  // namespace
@@ -123,6 +137,7 @@ void ClientSessions::ask(std::size_t place, ClientRequestLine request,
   const auto replied = [this, place, &client, then = std::move(then)](const SessionClient::Reply& reply) {
     const ClientRequestLine& asked = client.request();
     runtime_.operation_ended();
+    note_long_response(reply, result_.remarks);
     if (reply && !reply->unmatched.empty()) result_.coverage.count_unmatched(reply->unmatched);
     if (reply && !reply->changed_field.empty() && result_.coverage.changed_fields.empty())
       result_.coverage.changed_fields.emplace(reply->changed_field, reply->unmatched);

@@ -64,6 +64,7 @@ std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_s
   std::ranges::stable_sort(findings, {}, &run::Finding::at);
   for (const FailedCheck& check : made.failed_checks) findings.push_back(finding_of(check, shown));
   for (run::Finding& finding : findings) finding.follows_another = &finding != &findings.front();
+  if (!made.own_limit.empty()) findings.push_back(run::finding_of_own_limit(shown(made.own_limit)));
   if (made.unavailable.empty() || std::ranges::any_of(findings, &run::Finding::ends_run)) return findings;
 
   const std::size_t end = made.unavailable.find('\n');

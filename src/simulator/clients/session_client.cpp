@@ -47,7 +47,8 @@ void SessionClient::take_output(std::string_view bytes) {
   for (const std::uint64_t start = starts_; start == starts_ && running() && !dismissed_;) {
     const std::size_t end = bytes.find('\n');
     line_ += bytes.substr(0, end);
-    if (line_.size() > kAnswerBytesMax) return lose({.why = "wrote a line of more than " + std::to_string(kAnswerBytesMax) + " bytes"});
+    if (line_.size() > kAnswerBytesMax)
+      return lose({.why = "wrote a line of more than " + std::to_string(kAnswerBytesMax) + " bytes", .is_too_long = true});
     if (end == std::string_view::npos) return;
     bytes.remove_prefix(end + 1);
     take_line(std::exchange(line_, {}));

@@ -24,6 +24,7 @@ class SessionClient {
     std::string garbled = {};                ///< the parse error, if the client's response was malformed; otherwise empty
     bool late = false;                       ///< true if the client missed its deadline
     std::optional<run::Ending> ending = {};  ///< set if the client exited by itself
+    bool is_too_long = false;                ///< true if its response exceeded the limit
   };
   using Reply = Result<ClientAnswerLine, Loss>;
   /// Selects which output lines count as a response. With `any_line`, a line that cannot be parsed counts as the response `unknown`.

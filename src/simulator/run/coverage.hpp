@@ -71,6 +71,8 @@ inline constexpr const char* kUninterrupted = "uninterrupted";
 inline constexpr const char *kOtherValue = "{value}", *kLikeSuccess = "{success}", *kLikeMissing = "{missing}";
 /// The key of Coverage::changed_fields for any other unmatched response that does not look like an error.
 inline constexpr const char* kNotAnError = "{result}";
+/// The key of Coverage::changed_fields for a response that is too long for the built-in client, unless it is an HTTP error.
+inline constexpr const char* kTooLong = "{long}";
 /// The key of Coverage::left_out for the reads of missing keys, if the built-in client cannot recognise them.
 inline constexpr const char* kMissingKeys = "read of a missing key";
 /// The key of Coverage::left_out if the built-in client reads only from the primary.

@@ -110,6 +110,13 @@ inline constexpr const char *kInputChanged = "input-changed", *kProcessorChanged
 inline constexpr const char* kNoSnapshot = "no-snapshot";
 /// The code of the warning that a server wrote a file outside its directory.
 inline constexpr const char* kDataOutside = "data-outside";
+/// The codes of warnings that a run has met one of Clio's own limits.
+inline constexpr const char *kRefusedCall = "refused-call", *kSimulatedDate = "simulated-date", *kLongResponse = "long-response";
+/// The code of the undecided finding that takes the place of a failure which such a limit may have caused.
+inline constexpr const char* kOwnLimit = "own-limit";
+[[nodiscard]] inline Finding finding_of_own_limit(const std::string& cause) {
+  return {.grade = Grade::undecided, .code = kOwnLimit, .what = "there is no verdict, because " + cause};
+}
 /// The codes of warnings that the faults have missed data or traffic. A run with one of them can fail, but cannot pass.
 inline constexpr const char *kDataBeyondFaults = "data-beyond-faults", *kBypassedProxy = "bypassed-proxy";
 [[nodiscard]] inline bool forbids_pass(std::string_view code) { return code == kDataBeyondFaults || code == kBypassedProxy; }

@@ -82,6 +82,9 @@ class Runtime {
     /// Adds a warning to remarks() if the simulator rejected system calls that may explain the program's failure. Call this when the
     /// program is not ready in time, or from `ended` if the program exited unexpectedly.
     virtual void remark_on_refusals() {}
+    /// Like remark_on_refusals() after an exit, but also stops the run as at a limit, because the exit may explain anything that follows.
+    /// Returns false if no rejected call explains the exit.
+    virtual bool stops_at_refusal() { return false; }
   };
 
   /// Controls and observes the traffic between nodes.
@@ -178,6 +181,8 @@ class Runtime {
 
   /// Returns warnings about nondeterministic behaviour of programs, rejected system calls, and traffic that bypassed the faults.
   [[nodiscard]] virtual std::vector<Warning> remarks() const = 0;
+  /// Returns the time from which a limit of the simulator may explain that programs exit or report errors. remarks() names the limit.
+  [[nodiscard]] virtual std::optional<run::Time> limited_since() const { return std::nullopt; }
 };
 
 /// Ranks for Runtime::planned_at(). A stop for `clio debug` (debugger_stop.hpp) comes first, and a change of seed second. Faults use the

@@ -207,8 +207,16 @@ class SimulatedRuntime final : public Runtime {
       add_change(run::kProcessorChanged, "the processor is " + processor + " but was " + original + " in the original run");
     for (const std::string& input : others) add_change(run::kInputChanged, input + " has changed since the original run");
     all.insert(all.end(), causes_.begin(), causes_.end());
+    for (const auto& [program, name] : servers_) {
+      for (const tracer::RefusedCall& call : simulator_->refused_calls(program)) {
+        if (!call.has_ended_thread || std::ranges::count(all, run::kRefusedCall, &Warning::code) > 0) continue;
+        all.push_back(
+            {run::kRefusedCall, refusal_text(call.name + " (" + call.error + ") just before a thread of the " + name + " ended")});
+      }
+    }
     return all;
   }
+  [[nodiscard]] std::optional<run::Time> limited_since() const override { return limited_since_; }
 
  private:
   class SimulatedProgram final : public Program {
@@ -254,11 +262,13 @@ class SimulatedRuntime final : public Runtime {
       if (state_->signalled)
         simulated.signalled = [state = state_](const tracer::DeadlySignal& signal) { call(state, &State::signalled, signal); };
       id_ = runtime_.simulator_->start(std::move(simulated));
+      if (host_ < runtime_.nodes_) runtime_.servers_[id_] = name_;
       if (host_ >= runtime_.nodes_) runtime_.client_hosts_[host_] = command.beside;
       if (command.exchanges) runtime_.exchanges_[host_] = std::move(command.exchanges);
     }
     ~SimulatedProgram() override {
       state_->wanted = false;
+      runtime_.servers_.erase(id_);
       runtime_.client_hosts_.erase(host_);
       runtime_.exchanges_.erase(host_);
       kill();
@@ -281,19 +291,36 @@ class SimulatedRuntime final : public Runtime {
       return std::exchange(runtime_.contacts_[host_], {});
     }
     void remark_on_refusals() override {
-      constexpr tracer::Nanos kJustBefore = 5 * tracer::kSecond;  // a shutdown may wait for a timeout
-      std::vector<std::string> calls;
-      for (const tracer::RefusedCall& call : runtime_.simulator_->refused_calls(id_)) {
-        if (state_->running || runtime_.simulator_->now() - call.at <= kJustBefore) calls.push_back(call.name + " (" + call.error + ")");
-      }
-      if (calls.empty()) return;
-      runtime_.add_cause({"refused-call", "the simulator refused " + joined(calls, ", ") +
-                                              (state_->running ? " before the " : " just before the ") + name_ +
-                                              (state_->running ? " failed to respond" : " exited") +
-                                              ". This limitation of the simulator may have caused the failure" + runtime_.way_out_});
+      if (const std::optional<Refusal> refusal = last_refusal()) runtime_.add_cause({run::kRefusedCall, refusal->text});
+    }
+    bool stops_at_refusal() override {
+      const std::optional<Refusal> refusal = last_refusal();
+      if (!refusal) return false;
+      runtime_.note_limit(refusal->since);
+      if (!runtime_.stopped_) runtime_.stopped_ = refusal->text, runtime_.reached_own_limit_ = true;
+      return true;
     }
 
    private:
+    struct Refusal {
+      std::string text;
+      run::Time since = 0;
+    };
+
+    [[nodiscard]] std::optional<Refusal> last_refusal() const {
+      constexpr tracer::Nanos kJustBefore = 5 * tracer::kSecond;  // a shutdown may wait for a timeout
+      std::vector<std::string> calls;
+      tracer::Nanos since = runtime_.simulator_->now();
+      for (const tracer::RefusedCall& call : runtime_.simulator_->refused_calls(id_)) {
+        if (!state_->running && runtime_.simulator_->now() - call.at > kJustBefore) continue;
+        calls.push_back(call.name + " (" + call.error + ")");
+        since = std::min(since, call.at);
+      }
+      if (calls.empty()) return std::nullopt;
+      const std::string failure = state_->running ? " before the " + name_ + " failed to respond" : " just before the " + name_ + " exited";
+      return Refusal{runtime_.refusal_text(joined(calls, ", ") + failure), since / tracer::kMicrosecond};
+    }
+
     /// The simulator's callbacks share it, because a program may go inside one of them.
     struct State {
       std::function<void(std::string_view)> output, errors;
@@ -332,6 +359,12 @@ class SimulatedRuntime final : public Runtime {
     if (std::ranges::count(causes_, remark.code, &Warning::code) == 0) causes_.push_back(std::move(remark));
   }
 
+  void note_limit(run::Time since) { limited_since_ = std::min(limited_since_.value_or(since), since); }
+
+  [[nodiscard]] std::string refusal_text(const std::string& what) const {
+    return "the simulator refused " + what + ". This limitation of the simulator may have caused the failure" + way_out_;
+  }
+
   void count_read_of_end(HostId host) {
     if (host >= nodes_ || ++reads_of_ends_ != kReadsOfEndsMax) return;
     add_cause({"closed-connections", name_of(host) + " keeps reading from connections that the other side has closed, which slows the "
@@ -340,7 +373,8 @@ class SimulatedRuntime final : public Runtime {
   }
 
   void remark_on_date(const std::string& program) {
-    add_cause({"simulated-date",
+    note_limit(time_of_output());
+    add_cause({run::kSimulatedDate,
                "the " + program + " reports that a certificate is not yet valid. The simulated date is " + run::text_of_date(date_) +
                    R"(; for a later date, pass --date tomorrow, or set "settings": {"date": "tomorrow"} in a gate's subject)"});
   }
@@ -487,6 +521,8 @@ class SimulatedRuntime final : public Runtime {
   /// The processes beside the nodes that a client has asked during its operation. Their contacts count as its own.
   std::map<HostId, std::set<HostId>> gateways_;
   std::vector<Warning> causes_;  ///< limits of the simulator that may be why a program has failed
+  std::optional<run::Time> limited_since_;
+  std::map<tracer::ProgramId, std::string> servers_;  ///< the names of the nodes' programs
   std::optional<std::string> stopped_;
   std::uint64_t reads_of_ends_ = 0;
   int stop_signal_ = 0;

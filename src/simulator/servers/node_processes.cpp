@@ -191,7 +191,7 @@ void NodeProcesses::ended(Node& node, Process& process, const run::Ending& how) 
     if (node.number < launch_.nodes) trace_stop(node, "", fenced ? "is fenced" : how.text() + ", because its disk was broken");
     return events_.at(runtime_.now() + (fenced ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
   }
-  if (program) program->remark_on_refusals();
+  if (program && program->stops_at_refusal()) return;
   const std::size_t in_a_row = exits_.ended(process, how);
   hooks_.failed();
   if (node.number < launch_.nodes) trace_stop(node, node.processes.size() > 1 ? process.name + " " + how.text() : how.text());

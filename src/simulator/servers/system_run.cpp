@@ -18,6 +18,7 @@
 #include "src/simulator/servers/client_image.hpp"
 #include "src/simulator/servers/final_checks.hpp"
 #include "src/simulator/servers/node_images.hpp"
+#include "src/simulator/servers/own_limits.hpp"
 #include "src/simulator/servers/placeholders.hpp"
 #include "src/simulator/servers/run_folder.hpp"
 #include "src/simulator/servers/run_secrets.hpp"
@@ -187,7 +188,9 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   if (run.capture != nullptr) runtime.capture_into(*run.capture);
   const std::unique_ptr<Servers> servers = Servers::make(runtime, launch, folder.path(), config);
 
+  run::Time began = 0;
   hooks.record = [&, record = std::move(hooks.record)](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
+    began = runtime.now();
     servers->begin();
     if (run.capture != nullptr) run.capture->begin_history(runtime.now());
     const auto fill = [&](const std::string& text, std::size_t node) {
@@ -242,7 +245,9 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   if (const std::string obstacle = run.at_moment ? runtime.snapshots()->obstacle() : ""; !obstacle.empty())
     result.remarks.push_back(
         {run::kNoSnapshot, "runs are slower, because Clio cannot reuse a snapshot of the started cluster: " + obstacle});
-  if (ran && result.is_intact() && result.unavailable.empty() && result.stopped.empty()) return result;
+  const bool has_passed = result.is_intact() && result.unavailable.empty() && result.stopped.empty();
+  if (ran) set_aside_failures_at_limits(result, runtime.limited_since().transform([&](run::Time time) { return time - began; }));
+  if (ran && has_passed) return result;
   const std::string logs = "the servers' logs are in " + (run.folder.empty() ? kept_logs(folder, run.servers) : folder.keep_logs());
   if (ran) {
     if (run.folder.empty()) result.events.push_back(logs);

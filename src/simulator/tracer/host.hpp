@@ -3,7 +3,9 @@
 #include <cstdint>
 #include <ctime>
 #include <random>
+#include <set>
 #include <string>
+#include <utility>
 
 #include "src/simulator/tracer/agenda.hpp"
 
@@ -29,6 +31,8 @@ struct Host {
   Nanos wall_at_start = 0;  ///< this host's wall clock at virtual time 0: Options::date plus the host's clock offset
   bool paused = false;
   int ids_given = 0;  ///< the number of process and thread ids assigned so far
+  /// The refused system calls, each with its error, after which a program on this host went on to accept its first connection.
+  std::set<std::pair<long, int>> survived_at_start;
 };
 
 /// Returns the CPU mask for sched_getaffinity(2). Precondition: `count` is from 1 to 64.

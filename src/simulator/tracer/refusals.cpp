@@ -2,10 +2,13 @@
 // fallback, if the child process that met it succeeds, or if the program takes a new request. A refused socket option is also
 // forgotten once the program uses the socket without it.
 //
+// A refusal is never forgotten if its thread dies of it. It is not even recorded if a restarted program meets it again while it starts.
+//
 // Tested by tests/simulator/tracer/refusals_test.cpp.
 #include "src/simulator/tracer/refusals.hpp"
 
 #include <sys/syscall.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -17,6 +20,7 @@ namespace clio::tracer {
 namespace {
 
 constexpr Nanos kExitTakes = kMillisecond;  // other threads may accept connections while one is ending the process
+constexpr Nanos kReportTakes = 100 * kMillisecond;
 
 bool falls_back(long refused, long next) {
   constexpr std::pair<long, long> kFallbacks[] = {{SYS_clone3, SYS_clone},
@@ -48,8 +52,23 @@ bool is_refusal(const Call& call, long error) {
 
 }  // namespace
 
+void Refusals::follow_thread(const Call& call) {
+  const bool is_report = (call.number() == SYS_write || call.number() == SYS_writev) && call.integer(0) == STDERR_FILENO;
+  for (auto& [number, refusal] : latest_) {
+    if (refusal.thread != call.thread().id || refusal.sequel >= Sequel::ended) continue;
+    if (call.now() - refusal.at > kReportTakes) {
+      refusal.sequel = Sequel::went_on;
+    } else if (is_report) {
+      refusal.sequel = Sequel::reported;
+    } else if (call.number() == SYS_exit && refusal.sequel == Sequel::reported) {
+      refusal.sequel = Sequel::ended;
+    }
+  }
+}
+
 void Refusals::before_call(const Call& call, long previous) {
   if (latest_.empty()) return;
+  follow_thread(call);
   if (falls_back(previous, call.number())) latest_.erase(previous);
   if (call.number() == SYS_exit_group && call.integer(0) == 0 && call.process().parent != nullptr)
     std::erase_if(latest_, [&](const auto& entry) { return entry.second.process == call.process().id; });
@@ -57,8 +76,12 @@ void Refusals::before_call(const Call& call, long previous) {
 
 void Refusals::after_call(const Call& call, Outcome outcome) {
   if (outcome.kind != Outcome::Kind::answered) return;
-  if (outcome.value < 0 && is_refusal(call, -outcome.value))
-    latest_[call.number()] = {static_cast<int>(-outcome.value), call.process().id, call.now(), call.integer(0)};
+  if (outcome.value < 0 && is_refusal(call, -outcome.value)) {
+    const auto error = static_cast<int>(-outcome.value);
+    const bool is_usual = !has_accepted_ && call.host().survived_at_start.contains({call.number(), error});
+    if (!is_usual && latest_[call.number()].sequel != Sequel::ended)
+      latest_[call.number()] = {error, call.process().id, call.now(), call.integer(0), call.thread().id};
+  }
   if (outcome.value > 0 && !latest_.empty() && transfers_data(call.number())) {
     std::erase_if(latest_, [&](const auto& entry) {
       const auto& [number, refusal] = entry;
@@ -66,16 +89,22 @@ void Refusals::after_call(const Call& call, Outcome outcome) {
              refusal.descriptor == call.integer(0);
     });
   }
-  if (outcome.value >= 0 && (call.number() == SYS_accept || call.number() == SYS_accept4)) forget_before(call.now() - kExitTakes);
+  if (outcome.value < 0 || (call.number() != SYS_accept && call.number() != SYS_accept4)) return;
+  for (const auto& [number, refusal] : latest_) {
+    if (!has_accepted_ && refusal.sequel != Sequel::ended) call.host().survived_at_start.emplace(number, refusal.error);
+  }
+  has_accepted_ = true;
+  forget_before(call.now() - kExitTakes);
 }
 
 void Refusals::forget_before(Nanos time) {
-  std::erase_if(latest_, [time](const auto& entry) { return entry.second.at < time; });
+  std::erase_if(latest_, [time](const auto& entry) { return entry.second.at < time && entry.second.sequel != Sequel::ended; });
 }
 
 std::vector<RefusedCall> Refusals::list() const {
   std::vector<RefusedCall> calls;
-  for (const auto& [number, refusal] : latest_) calls.push_back({name_of_call(number), strerrorname_np(refusal.error), refusal.at});
+  for (const auto& [number, refusal] : latest_)
+    calls.push_back({name_of_call(number), strerrorname_np(refusal.error), refusal.at, refusal.sequel == Sequel::ended});
   return calls;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <vector>
 
@@ -22,14 +23,22 @@ class Refusals {
   [[nodiscard]] std::vector<RefusedCall> list() const;
 
  private:
+  /// What the thread has done since the rejection.
+  enum class Sequel : std::uint8_t { nothing, reported, ended, went_on };
+
   struct Refusal {
     int error = 0;
     int process = 0;
     Nanos at = 0;
     int descriptor = 0;  ///< the rejected call's first argument
+    int thread = 0;
+    Sequel sequel = Sequel::nothing;
   };
 
+  void follow_thread(const Call& call);
+
   std::map<long, Refusal> latest_;  ///< the latest rejection of each system call number
+  bool has_accepted_ = false;
 };
 
 }  // namespace clio::tracer

@@ -147,8 +147,9 @@ struct Command {
 
 /// A system call that failed because the simulator does not support something.
 struct RefusedCall {
-  std::string name, error;  ///< for example "io_uring_setup" and "ENOSYS"
-  Nanos at = 0;             ///< the time of the latest failure
+  std::string name, error;        ///< for example "io_uring_setup" and "ENOSYS"
+  Nanos at = 0;                   ///< the time of the latest failure
+  bool has_ended_thread = false;  ///< its thread then wrote to standard error and ended, as after an uncaught exception
 };
 
 /// Thrown when the run cannot start or continue. The message names the cause and says what to do.

@@ -127,7 +127,7 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
     saved.message = !run.what.empty() ? run.what : std::string(traits_of(one.source()).broken);
     saved.status = 1;
     saved.failure = saved_finding(run);
-  } else if (run.grade == Grade::nothing_done || (subject.traits().validates && run.grade == Grade::undecided)) {
+  } else if (run.grade == Grade::nothing_done || (run.grade == Grade::undecided && (subject.traits().validates || first_of(run.findings, Grade::undecided) != nullptr))) {
     saved.message = run.what;
     saved.status = 3;
   }

@@ -45,6 +45,7 @@ struct Kept {
   std::string what, output, hash;
   std::vector<std::string> known;
   std::optional<run::Ending> ending;
+  bool met_own_limit = false;  ///< its history cannot show that
   std::string folder;   ///< relative
   std::string history;  ///< its path; empty: it has left none
 };
@@ -62,6 +63,7 @@ Kept kept_in(const fs::path& meta, const fs::path& folder) {
     kept.what = members.text("what"), kept.output = members.text("output"), kept.hash = members.text("hash");
     kept.known = members.texts("known");
     kept.ending = run::ending_in(json);
+    kept.met_own_limit = members.truth("own_limit", false);
     if (name.empty()) throw WrongMember{"the field \"case\" is missing"};
     kept.name = name;
   } catch (const WrongMember& wrong) {
@@ -115,6 +117,10 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
   if (kept.grade == Grade::known && run.grade != Grade::not_run) {  // only logs and replays could match it again
     run.grade = Grade::known, run.what = kept.what;
     run.violated.clear(), run.undecided.clear(), run.bug.clear(), run.symptoms.clear();
+  }
+  if (kept.grade == Grade::undecided && kept.met_own_limit && run.grade != Grade::not_run) {
+    run.grade = Grade::undecided, run.what = kept.what;
+    run.undecided.append_range(std::exchange(run.violated, {})), run.bug.clear(), run.symptoms.clear();
   }
   run.known = kept.known;
   if (run.grade == kept.grade) run.output = kept.output, run.ending = kept.ending;

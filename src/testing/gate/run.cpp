@@ -76,6 +76,7 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   if (one.expect.invariants && (takes_own(Grade::invariant_broken) || takes_own(Grade::invalid))) return;
   if (!run.cut_short.empty()) return find(Grade::cut_short, run.cut_short + "; its " + counted(run.operations, "operation") + " up to that point violated none of the models in \"keeps\"");
   if (validates && (run.broken || takes_own(Grade::undecided) || takes_own(Grade::nothing_done) || (one.expect.keeps.empty() && one.expect.caught.empty()))) return;
+  if (!validates && takes_own(Grade::undecided)) return;
   if (!run.history) return find(Grade::not_run, "the subject's models cannot be checked: " + record.why_no_history.substr(0, record.why_no_history.find('\n')));
   // A store may only seem to be unavailable, because its responses have changed.
   const bool seems_unavailable = one.expect.available && first_of(run.findings, Grade::not_available) != nullptr;
@@ -175,6 +176,17 @@ void keep_only_violations(Run& run) {
   run.strength_known = false;
 }
 
+/// Nodes that reject each other's certificates may serve anything, and the user has not asked for that fault.
+void withhold_violations_at_wrong_date(Run& run, const run::RunRecord& record, const Case& one) {
+  const auto date = std::ranges::find(record.remarks, run::kSimulatedDate, &Warning::code);
+  if (date == record.remarks.end() || run.violated.empty()) return;
+  const bool matters = std::ranges::any_of(run.violated, [&](const Model* model) { return one.expect.asks_about(model); });
+  if (matters && first_of(run.findings, Grade::undecided) == nullptr) run.findings.push_back(run::finding_of_own_limit(date->text));
+  run.undecided.append_range(std::exchange(run.violated, {}));
+  run.strength_known = false;
+  run.staleness.reset();
+}
+
 }  // namespace
 
 std::string limit_text(const run::Finding& cut_short) { return cut_short.what + (cut_short.ending ? " (limits.run); raise that limit, or make the run shorter" : ""); }
@@ -217,6 +229,7 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
   try {
     const std::string why_open = run.history ? decide_models(run, one, config) : "";
     if (!run.cut_short.empty() || std::ranges::any_of(run.findings, &run::Finding::ends_run)) keep_only_violations(run);
+    withhold_violations_at_wrong_date(run, record, one);
     const std::string known = set_known_aside(run, record, one, config, origin), quoted_by_known = std::exchange(run.quoted, "");
     const bool is_known_not_to_recover = record.find(Grade::not_available) != nullptr && first_of(run.findings, Grade::not_available) == nullptr;
     if (is_known_not_to_recover && run.lacks_final_reads) std::erase(run.undecided, &kEventual);

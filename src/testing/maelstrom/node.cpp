@@ -213,6 +213,11 @@ void Node::ended(const run::Ending& ending) {
   if (probing_) return program_.reset();
   if (wrong_init_reply_ && init_ != Init::answered) note(*wrong_init_reply_);  // it may have choked on its own reply
   const std::string how = ending.text();
+  // Each message makes the simulator forget the earlier refusals. So those of a runtime's start count only until the first one after init.
+  if (initialized() && requests_.size() > 1 && program_->stops_at_refusal()) {
+    log_.mark(how);
+    return forget_life();
+  }
   const std::optional<CrashReason> reason = log_.last_words().reason(ending, around_.runtime.now());
   const std::string errors = reason && !reason->lines.empty()
                                  ? "\nIts standard error says why:" + around_.runtime.with_real_paths(log_.lines_of(reason))

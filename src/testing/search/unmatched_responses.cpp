@@ -24,6 +24,7 @@ bool rules_are_in_doubt(const Coverage& coverage) {
 std::string unmatched_text(const Coverage& coverage) {
   if (!coverage.changed_fields.empty()) {
     const auto& [field, response] = *coverage.changed_fields.begin();
+    if (field == kTooLong) return response + ", which is the limit of Clio's built-in client (docs/try.md)";
     if (field == kLikeSuccess) {
       return "the response " + shell_quoted(response) +
              " resembles an acknowledgement or a value, but no rule says what it means. If it reports a result, pass it to clio try as "

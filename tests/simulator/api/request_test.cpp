@@ -71,7 +71,7 @@ TEST(RequestTemplates, OfCommandsGetTheExitStatusAndAllOutput) {
   EXPECT_EQ(response_to("echo no {key} >&2; exit 3").text, "exit 3 no k0");
   EXPECT_EQ(response_to("kill -9 $$").state, Response::State::incomplete);
   EXPECT_EQ(response_to("echo OK; exec tail -f /dev/null", std::chrono::milliseconds(50)).state, Response::State::incomplete);
-  EXPECT_EQ(response_to("yes").state, Response::State::malformed);
+  EXPECT_EQ(response_to("yes").state, Response::State::too_long);
 }
 
 TEST(RequestTemplates, HaveTheIdsOfTheRequestAndTheClient) {

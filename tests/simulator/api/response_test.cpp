@@ -3,6 +3,7 @@
 #include "src/simulator/api/changing_fields.hpp"
 #include "src/simulator/api/response_fields.hpp"
 #include "src/simulator/api/rules.hpp"
+#include "src/simulator/api/shapes.hpp"
 
 namespace clio::api {
 namespace {
@@ -39,6 +40,50 @@ TEST(Responses, LoseTheirTokenAndTheirVaryingFields) {
   EXPECT_EQ(with("", R"({"log": ["failed"]})", {.varies = {"log"}}).text, R"(200 {"log":["failed"]})");
 }
 
+TEST(Responses, SetCookiesAsRfc6265Says) {
+  const auto token_after = [](const std::vector<std::string>& cookies, const std::string& header = "Cookie: c={token}") {
+    std::string bytes = "HTTP/1.0 200 OK\r\n";
+    for (const std::string& cookie : cookies) bytes += "Set-Cookie: " + cookie + "\r\n";
+    const Api api{.read = "GET /kv/{key}?a=1", .headers = {header}, .token = "c"};
+    return with_fields_set_aside(parse_response(Protocol::http, bytes + "\r\n", true), api, Kind::read).token.value_or("unchanged");
+  };
+  EXPECT_EQ(token_after({"c=1; Path=/", "c=2; Path=/"}), R"("2")");
+  EXPECT_EQ(token_after({"c=; Max-Age=0", " c = 2 "}), R"("2")");
+  EXPECT_EQ(token_after({"C=1", "c=2", "C=3", "c"}), R"("2")");
+  EXPECT_EQ(token_after({"C=1"}), "unchanged");
+  EXPECT_EQ(token_after({"C=1"}, "Cookie: C={token}"), R"("1")");
+  EXPECT_EQ(token_after({"c=1; Path=/kv", "c=2; Path=/", "c=3; Path=/kvs", "c=; Path=/kv/; Max-Age=0"}), R"("1")");
+  EXPECT_EQ(token_after({"c=1; Path=/admin; Max-Age=0"}), "unchanged");
+  for (const std::string end : {"max-age=-1", "Max-Age=0; Expires=Fri, 01 Jan 2100 00:00:00 GMT", "Expires=Thu, 01 Jan 1970 00:00:01 GMT",
+                                "expires=Sunday, 06-Nov-94 08:49:37 GMT", "Expires=Sun Nov  6 08:49:37 1994"})
+    EXPECT_EQ(token_after({"c=1", "c=deleted; " + end}), kNoToken) << end;
+  for (const std::string end : {"Max-Age=9; Expires=Thu, 01 Jan 1970 00:00:01 GMT", "Expires=Tue, 01-Jan-69 00:00:00 GMT", "Expires=soon"})
+    EXPECT_EQ(token_after({"c=1; " + end}), R"("1")") << end;
+}
+
+TEST(Responses, HaveWildcardsForAWordThatVariesAndForTheEntriesOfAVector) {
+  std::vector<Observation> observations(8);
+  std::vector<const Observation*> all;
+  for (Observation& one : observations) {
+    const nlohmann::json body{
+        {"cache", all.size() % 2 == 0 ? "warm" : "cold"}, {"pos", {{"n0", all.size() + 1}}}, {"term", all.size() + 1}};
+    one.response = parse_response(Protocol::lines, body.dump(), true);
+    all.push_back(&one);
+  }
+  for (const Shape& shape : shapes_of(Protocol::lines, all, {"cache"}))
+    EXPECT_EQ(shape.text(), R"({"cache":"{word}","pos":{"n0":{numeric}},"term":{number}})");
+}
+
+TEST(Responses, MatchARuleThatHasStarsInPlaceOfASecretOfTheRequests) {
+  const RuleSet rules(
+      {.write = "PUT /{key}/{value}?api_key=a%2Bb1", .headers = {"X-Key: made-up-7"}, .rules = {{Meaning::acknowledged, {"ok *** ***"}}}});
+  const auto meaning_of = [&](const char* text) {
+    return rules.interpret({Kind::write, "k0", 1}, parse_response(Protocol::lines, text, true)).meaning;
+  };
+  EXPECT_EQ(meaning_of("ok a+b1 made-up-7\n"), Meaning::acknowledged);
+  EXPECT_EQ(meaning_of("ok a+b1 denied\n"), std::nullopt);
+}
+
 TEST(Responses, HaveAChangingFieldIgnoredUnlessItMayStateTheOutcome) {
   std::vector<Observation> observations;
   for (int i = 1; i <= 20; ++i) {
@@ -71,9 +116,10 @@ TEST(Responses, OfRespEndWithTheirLastItem) {
 
 TEST(Responses, ThatAreMalformedOrHugeHaveNotArrived) {
   for (const Protocol protocol : kProtocols)
-    EXPECT_EQ(parse_response(protocol, std::string(kResponseBytesMax + 1, '+'), false).state, State::malformed);
+    EXPECT_EQ(parse_response(protocol, std::string(kResponseBytesMax + 1, '+'), false).state, State::too_long);
   EXPECT_EQ(parse_response(Protocol::http, "hello\r\n\r\n", false).state, State::malformed);
-  EXPECT_EQ(parse_response(Protocol::http, "HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\na", false).state, State::malformed);
+  EXPECT_EQ(parse_response(Protocol::http, "HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\na", false).state, State::too_long);
+  EXPECT_EQ(parse_response(Protocol::http, "HTTP/1.1 500 X\r\nContent-Length: 99999\r\n\r\na", false).state, State::malformed);
   EXPECT_EQ(parse_response(Protocol::resp, "$x\r\n", false).state, State::malformed);
   EXPECT_EQ(parse_response(Protocol::lines, "\x1b\xff\n", false).text, "<1B><FF>");
 }

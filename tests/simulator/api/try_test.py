@@ -161,7 +161,7 @@ class Verdicts(TryTest):
     def test_an_endless_huge_or_malformed_response_is_unknown(self):
         (self.folder / "hostile.py").write_text(HOSTILE)
         self.run_command(0, CLIO, "try", "--nodes", "1", "--server", "python3 -S hostile.py {port}", "--write", "PUT /kv/{key}/{value}",
-                         "--read", "GET /kv/{key}", "--faults", "none", "--seeds", "1")
+                         "--read", "GET /kv/{key}", "--faults", "none", "--seeds", "1", "--unknown", "the response is larger than 16 KiB")
         output = next(self.folder.glob("clio-gate/latest/runs/*/*/output.txt")).read_text()
         for reason in ("no complete response in time", "larger than 16 KiB", "not HTTP"):
             self.assertRegex(output, f'unknown, ".*{reason}')

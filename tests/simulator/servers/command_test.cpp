@@ -176,8 +176,9 @@ TEST_F(RecordServers, NamesTheCallThatWasRefusedBeforeAProgramFailed) {
   EXPECT_TRUE(printed(refused + "just before the server of n0 exited. This limitation of the simulator")) << printed_;
   EXPECT_EQ(record(ring + "; sleep 99", options), 2);
   EXPECT_TRUE(printed(refused + "before the server of n0 failed to respond")) << printed_;
-  EXPECT_EQ(record(std::string(kStore) + " & sleep 2; " + ring, options), 1);
+  EXPECT_EQ(record(std::string(kStore) + " & sleep 2; " + ring, options), 2);
   EXPECT_TRUE(printed(refused + "just before the server of n0 exited")) << printed_;
+  EXPECT_EQ(shell("rm run.jsonl.rec"), 0);  // as at every limit, the recording stays
   EXPECT_EQ(shell("clio record --server " + shell_quoted(kStore) + " --client " + shell_quoted(ring) + options), 2);
   EXPECT_TRUE(printed(refused + "just before the client of session 0 exited")) << printed_;
 

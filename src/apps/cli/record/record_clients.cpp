@@ -127,7 +127,9 @@ class ClientRecording {
                              .available = run.unavailable.empty(),
                              .of_servers = true,
                              .only_asserts = run.exits.empty() && !run.is_intact()};
-    const bool servers_failed = !findings_of(run, asked_.test.judges_servers(), std::identity()).empty();
+    const bool servers_failed = std::ranges::any_of(findings_of(run, asked_.test.judges_servers(), std::identity()),
+                                                    [](const run::Finding& finding) { return finding.code != run::kOwnLimit; });
+    if (!servers_failed && !run.own_limit.empty()) return files_.record.empty() ? ExitStatus::undecided : ExitStatus::holds;
     if (run.ok == 0 && !history.empty() && !servers_failed) {
       console_.err << "clio: no operation succeeded, so there is nothing to check; can the client reach the store?\n";
       if (servers_.are_own())
@@ -348,7 +350,10 @@ class ClientRecording {
       print_lines(
           (run.majority_stalled ? "a majority of the nodes does not serve requests: " : "the store was not available: ") + run.unavailable,
           out);
-    for (const Warning& remark : run.remarks) print_lines("note: " + remark.text, out);
+    if (!run.own_limit.empty()) print_lines(run::finding_of_own_limit(run.own_limit).what, out);
+    for (const Warning& remark : run.remarks) {
+      if (remark.text != run.own_limit) print_lines("note: " + remark.text, out);
+    }
   }
 
   void summarise(const ClientRunResult& run, const History& history, const run::Coverage& coverage, std::ostream& out) const {

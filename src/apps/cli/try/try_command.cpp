@@ -299,7 +299,8 @@ class TryCommand final : public Command {
     const gate::CaseResult& one = result.cases.front();
     const ExitStatus status = exit_status_of(result);
     const bool is_undecided = one.grades.contains(run::Grade::undecided) && !one.coverage.unmatched.empty();
-    if (status == ExitStatus::undecided && (is_undecided || run::rules_are_in_doubt(one.coverage)))
+    const bool is_at_limit = one.coverage.changed_fields.contains(run::kTooLong);  // the report names it
+    if (status == ExitStatus::undecided && !is_at_limit && (is_undecided || run::rules_are_in_doubt(one.coverage)))
       throw UsageError(wrapped("no verdict, because " + printable(run::unmatched_text(one.coverage)), kWidth, ""));
     console.out << "\n" << gate::text_report(result, kWidth, colour_.palette(console), gate::Caught::hidden, gate::Detail::brief, rerun);
     if (one.faults == kWithoutFaults && one.grades.contains(run::Grade::violated))

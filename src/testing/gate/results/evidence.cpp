@@ -60,6 +60,7 @@ Json judged(const Run& run) {
   Json json{{"finding", name_of(run.grade)}};
   if (!run.what.empty()) json["what"] = run.what;
   if (!run.known.empty()) json["known"] = run.known;
+  if (std::ranges::count(run.findings, run::kOwnLimit, &run::Finding::code) > 0) json["own_limit"] = true;
   run::add_ending(json, run.ending);
   json["strongest"] = run.strongest == nullptr ? Json(nullptr) : Json(run.strongest->id);
   json["violated"] = ids_of(run.violated);
