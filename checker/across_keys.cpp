@@ -1,6 +1,7 @@
 // Linearizability is local only if real time contains session order. If a process's operations touch, each key may have a linearization
-// although no order of all keys exists. Deciding that is NP-hard: if all times are equal, it is sequential consistency. So small histories
-// get a search of bounded length, and registers of any size are checked for a cycle of edges that every linearization must contain.
+// although no order of all keys exists. Deciding that is NP-hard: if all times are equal, it is sequential consistency. So the keys'
+// orders are first merged with session order, which proves a linearization. If that fails, registers are checked for a cycle of edges that
+// every linearization must contain. Searches of bounded length come last, and if they fail too, the answer is unknown.
 //
 // A *cluster* is a write and the reads that can have no other source (Gibbons and Korach 1997). The clusters of a key do not interleave.
 // So if one operation of cluster A precedes one of cluster B, in real time or in session order, then all of A precedes the write of B.
@@ -18,6 +19,9 @@
 #include <utility>
 #include <vector>
 
+#include "checker/engines/linearizable/attempt.hpp"
+#include "checker/engines/linearizable/own_order.hpp"
+#include "checker/engines/merged_order.hpp"
 #include "checker/engines/reservation.hpp"
 #include "checker/engines/specification_search.hpp"
 #include "checker/engines/stage.hpp"
@@ -26,13 +30,16 @@
 #include "checker/graph/graph.hpp"
 #include "checker/inference.hpp"
 #include "checker/minimise/removal.hpp"
+#include "checker/objects/object_state.hpp"
 #include "checker/support/sort_and_unique.hpp"
 
 namespace clio {
 namespace {
 
-constexpr std::size_t kSearchedAcrossKeysMax = 2'000;  // participants
-constexpr std::size_t kForcedOrderBytes = 80;          // for each operation
+constexpr std::size_t kForcedOrderBytes = 80;  // for each operation
+constexpr const char* kNotMerged =
+    "each key is linearizable, but many times are equal, and Clio found no order of all keys that keeps each process's order; use a finer "
+    "clock, log all operations to one file as they return, or check strict-serializable, which searches without a limit";
 constexpr Time kBeforeAllCalls = std::numeric_limits<Time>::min();
 
 /// Counts the writes of a key that real time allows as the source of a read.
@@ -87,24 +94,35 @@ class LinkedEdges {
     ++vertices_[to].predecessors;
   }
 
-  /// Removes vertices without predecessors (Kahn 1962), and returns a cycle of the rest, or no edges.
-  [[nodiscard]] graph::Edges cycle() && {
+  /// Removes vertices without predecessors (Kahn 1962), and visits their edges in topological order. Returns true if no edge remains.
+  template <class Visit>
+  bool remove_acyclic_part(const Visit& visit) {
     std::vector<graph::Vertex> ready;
+    std::size_t removed = 0;
     for (graph::Vertex start = 0; start < vertices_.size(); ++start) {
       if (vertices_[start].predecessors == 0) ready.push_back(start);
       while (!ready.empty()) {
-        std::uint32_t edge = std::exchange(vertices_[ready.back()].first_edge, kNoEdge);
-        for (ready.pop_back(); edge != kNoEdge; edge = edges_[edge].next) {
+        const graph::Vertex from = ready.back();
+        ready.pop_back();
+        for (std::uint32_t edge = std::exchange(vertices_[from].first_edge, kNoEdge); edge != kNoEdge; edge = edges_[edge].next) {
+          visit(from, edges_[edge].to);
+          ++removed;
           if (--vertices_[edges_[edge].to].predecessors == 0) ready.push_back(edges_[edge].to);
         }
       }
     }
+    return removed == edges_.size();
+  }
+
+  /// Returns a cycle, or no edges.
+  [[nodiscard]] graph::Edges cycle() && {
+    if (remove_acyclic_part([](graph::Vertex, graph::Vertex) {})) return {};
     graph::Edges rest;
     for (graph::Vertex from = 0; from < vertices_.size(); ++from) {
       for (std::uint32_t edge = vertices_[from].first_edge; edge != kNoEdge; edge = edges_[edge].next)
         rest.push_back({from, edges_[edge].to});
     }
-    return rest.empty() ? rest : graph::Cycles(vertices_.size(), rest).shortest(1);
+    return graph::Cycles(vertices_.size(), rest).shortest(1);
   }
 
  private:
@@ -119,6 +137,33 @@ class LinkedEdges {
   std::vector<Vertex> vertices_;
   std::vector<Edge> edges_;
 };
+
+/// True if one order contains real time, session order and the order of each key in `witness`. Reads between two updates may change places.
+/// Real time needs no edges: it fits exactly if no operation has returned before one of its predecessors is called.
+bool orders_merge(const BaseRelations& relations, std::span<const OpId> witness) {
+  const History& history = relations.history();
+  LinkedEdges graph(history.size());
+  const auto add = [&](OpId from, OpId to) { graph.add(static_cast<graph::Vertex>(index(from)), static_cast<graph::Vertex>(index(to))); };
+  OpId update = kNoOp;
+  for (std::size_t i = 0, first_read = 0; i < witness.size(); ++i) {
+    if (i > 0 && history.key(witness[i]) != history.key(witness[i - 1])) update = kNoOp, first_read = i;
+    if (update != kNoOp) add(update, witness[i]);
+    if (ObjectSpace::only_observes(history, witness[i])) continue;
+    for (; first_read < i; ++first_read) add(witness[first_read], witness[i]);
+    update = witness[first_read++];
+  }
+  for (std::size_t process = 0; process < relations.session_count(); ++process) {
+    OpId last = kNoOp;
+    for (const OpId op : relations.session(id_at<ProcessId>(process))) {
+      if (last != kNoOp) add(last, op);
+      if (!relations.optional(op)) last = op;
+    }
+  }
+  std::vector<Time> latest_call(history.columns().call.all().begin(), history.columns().call.all().end());
+  const auto pass_on = [&](graph::Vertex from, graph::Vertex to) { latest_call[to] = std::max(latest_call[to], latest_call[from]); };
+  const auto is_in_time = [&](OpId op) { return latest_call[index(op)] <= relations.settled(op); };
+  return graph.remove_acyclic_part(pass_on) && std::all_of(witness.begin(), witness.end(), is_in_time);
+}
 
 /// The vertices are the operations, followed by two for each cluster: its end, and its link in the chain.
 class ForcedOrder {
@@ -247,11 +292,31 @@ std::vector<OpId> with_possible_sources(const BaseRelations& relations, std::vec
   return transactional::Accesses(relations, UnknownCas::found_expected).closed(std::move(operations));
 }
 
-Finding search_across_keys(const BaseRelations& relations, Budget& budget) {
-  Budget turn(budget, short_turn(relations.participant_count()));
-  if (reads_have_sources(relations.history().object()))
-    return TransactionalEngine(relations, UnknownCas::found_expected).decide_from_sources(kStrictSerializable, turn);
-  return decide_by_specification(relations, transactional::keys_in_use(relations), {.sessions = true, .real_time = true}, turn);
+/// A file that lists operations as they began or ended shows their order within each tick of the clock. That makes the check local again.
+bool holds_in_order_of_file(const BaseRelations& relations, Budget& budget) {
+  const History finer = linearizable::with_own_order_in_times(relations, Scope::all_keys);
+  return attempt_linearizable(BaseRelations(finer), budget, Effort::thorough).answer == Answer::satisfied;
+}
+
+/// Only the search for sources respects a version order.
+Finding search_across_keys(const BaseRelations& relations, std::span<const OpId> by_key, Budget& budget) {
+  const History& history = relations.history();
+  if (!history.header().version_order && holds_in_order_of_file(relations, budget)) return Finding::satisfied({});
+  Finding finding;
+  if (reads_have_sources(history.object())) {
+    Budget turn(budget, short_turn(relations.participant_count()));
+    finding = TransactionalEngine(relations, UnknownCas::found_expected).decide_from_sources(kStrictSerializable, turn);
+    if (finding.answer != Answer::unknown || history.header().version_order) return finding;
+  }
+  std::vector<std::uint32_t> places(history.size());
+  std::uint32_t place = 0;
+  for (const OpId op : merged_order(history, by_key)) places[index(op)] = place++;
+  for (const std::vector<std::uint32_t>& hint : {places, linearizable::likely_times(relations)}) {
+    Budget turn(budget, short_turn(relations.participant_count()));
+    finding = decide_by_specification(relations, transactional::keys_in_use(relations), {.real_time = true, .deadlines = hint}, turn);
+    if (finding.answer != Answer::unknown) break;
+  }
+  return finding;
 }
 
 }  // namespace
@@ -263,17 +328,18 @@ bool keys_may_conflict(const BaseRelations& relations) {
 
 Finding check_across_keys(const BaseRelations& relations, Finding by_key, Budget& budget) {
   if (by_key.answer != Answer::satisfied || !keys_may_conflict(relations)) return by_key;
-  if (relations.history().object() == Object::register_) {
+  {
     const Reservation reservation(budget, kForcedOrderBytes * relations.history().size());
     if (budget.spent_now()) return Finding::unknown(std::move(by_key.engine), budget.reason());
-    std::vector<OpId> cycle = ForcedOrder(relations, by_key.witness).cycle();
+    if (orders_merge(relations, by_key.witness)) return by_key;
+    std::vector<OpId> cycle;
+    if (relations.history().object() == Object::register_) cycle = ForcedOrder(relations, by_key.witness).cycle();
     if (!cycle.empty()) return Finding::violated("cycle across keys", with_possible_sources(relations, std::move(cycle)));
   }
-  if (relations.participant_count() > kSearchedAcrossKeysMax) return by_key;
-  Finding whole = search_across_keys(relations, budget);
+  Finding whole = search_across_keys(relations, by_key.witness, budget);
+  if (whole.answer == Answer::satisfied) return by_key;
   if (whole.answer == Answer::violated) return whole;
-  if (whole.answer == Answer::unknown && budget.spent_now()) return Finding::unknown(std::move(whole.engine), budget.reason());
-  return by_key;
+  return Finding::unknown(std::move(whole.engine), budget.spent_now() ? budget.reason() : kNotMerged);
 }
 
 }  // namespace clio

@@ -7,8 +7,8 @@ namespace clio {
 /// True if the linearizations of the single keys may not combine into one order that preserves session order.
 [[nodiscard]] bool keys_may_conflict(const BaseRelations& relations);
 
-/// Completes a finding of the check of each key. Returns a violation if it can show that no linearization of all keys preserves session
-/// order, and `by_key` otherwise. Cost: O(n log n), and a search of bounded length if the history is small.
+/// Completes a finding of the check of each key. Returns `by_key` if some linearization of all keys preserves session order, a violation if
+/// none does, and unknown if it cannot tell. Cost: O(n), and searches of bounded length if the keys' orders cannot be merged.
 [[nodiscard]] Finding check_across_keys(const BaseRelations& relations, Finding by_key, Budget& budget);
 
 }  // namespace clio

@@ -20,7 +20,7 @@
 namespace clio {
 namespace {
 
-/// The check across keys is incomplete, so the violation of another model may be the only evidence against linearizable.
+/// The check across keys may give up, so the violation of another model may be the only evidence against linearizable.
 void refute_by_weaker_model(const History& history, std::span<const Verdict> verdicts, Verdict& linearizable) {
   const auto refutes = [&](const Verdict& other) {
     const bool follows = implies_on(history, kLinearizable, *other.model, true) || implies(kStrictSerializable, *other.model);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -17,8 +18,8 @@
 namespace clio::oracle {
 namespace {
 
-/// Adds so many operations of another process and key that the history gets no search across keys.
-Plan too_long_to_search(Plan plan) {
+/// Adds thousands of operations of another process and key.
+Plan lengthened(Plan plan) {
   constexpr int kUnused = 7;
   for (Time time = 100; time < 4'200; time += 2)
     plan.steps.push_back({.process = kUnused, .key = kUnused, .call = time, .response = time + 1});
@@ -60,7 +61,7 @@ void expect_true_evidence(const Verdict& verdict) {
   EXPECT_NE(verdict.counterexample->explanation, "");
 }
 
-TEST(AcrossKeys, SmallHistoriesAgreeWithTheReferenceAndLongOnesShowMostCycles) {
+TEST(AcrossKeys, HistoriesOfAnyLengthAgreeWithTheReference) {
   Dice dice(seed_of_share(0xAC05));
   int violations = 0, found_without_search = 0;
   for (std::uint64_t left = random_count(1'500, 50'000); left > 0 && !HasFailure(); --left) {
@@ -68,13 +69,12 @@ TEST(AcrossKeys, SmallHistoriesAgreeWithTheReferenceAndLongOnesShowMostCycles) {
     SCOPED_TRACE(show(plan));
     const History history = history_of(plan);
     const bool holds = Reference(history).satisfies(kLinearizable);
-    const Verdict searched = check(history, kLinearizable), forced = check(history_of(too_long_to_search(plan)), kLinearizable);
+    const Verdict searched = check(history, kLinearizable), forced = check(history_of(lengthened(plan)), kLinearizable);
     EXPECT_EQ(searched.answer, holds ? Answer::satisfied : Answer::violated);
-    EXPECT_TRUE(!holds || forced.answer == Answer::satisfied);
+    EXPECT_EQ(forced.answer, searched.answer);
     if (holds) continue;
     ++violations;
     expect_true_evidence(searched);
-    if (forced.answer != Answer::violated) continue;
     expect_true_evidence(forced);
     found_without_search += forced.engine == "cycle across keys" ? 1 : 0;
   }
@@ -82,6 +82,29 @@ TEST(AcrossKeys, SmallHistoriesAgreeWithTheReferenceAndLongOnesShowMostCycles) {
   EXPECT_GT(violations, 50);
   EXPECT_GT(found_without_search, violations * 2 / 3)
       << "the others have reads with several sources, or need an order that only follows from another key";
+}
+
+/// Eight processes add to counters and read them, about a hundred times in each tick of the clock. The file lists them as they return.
+TEST(AcrossKeys, ALongCorrectLogWithACoarseClockPasses) {
+  Dice dice(seed_of_share(0xAC06));
+  Plan plan{.object = Object::counter, .timed = true, .steps = {}};
+  std::array<int, 3> sums{};
+  std::array<std::optional<Step>, 8> running;
+  for (Time moment = 0; moment < 10'000; ++moment) {
+    const std::size_t process = dice.below(running.size());
+    if (std::optional<Step>& step = running.at(process); step) {
+      step->response = moment / 200;
+      plan.steps.push_back(*std::exchange(step, std::nullopt));
+    } else {
+      const std::size_t key = dice.below(sums.size());
+      step = {.process = static_cast<int>(process), .key = static_cast<int>(key), .value = sums.at(key), .call = moment / 200};
+      if (dice.chance(50)) step->kind = Kind::add, step->value = 1, ++sums.at(key);
+    }
+  }
+  for (const std::optional<Step>& step : running) {
+    if (step) plan.steps.emplace_back(*step).response = 50;
+  }
+  EXPECT_EQ(check(history_of(plan), kLinearizable).answer, Answer::satisfied);
 }
 
 /// Two processes each update a key, and then miss the other's update.
@@ -99,17 +122,17 @@ TEST(AcrossKeys, ASmallCycleIsFoundOnEveryObject) {
                                        std::pair(Object::list, Kind::append), std::pair(Object::text, Kind::append)}) {
     SCOPED_TRACE(name_of(object));
     expect_true_evidence(check(history_of(missed_updates(object, update)), kLinearizable));
+    expect_true_evidence(check(history_of(lengthened(missed_updates(object, update))), kLinearizable));
   }
 }
 
 TEST(AcrossKeys, AViolationOfSequentialIsReportedForLinearizableToo) {
-  const History history = history_of(too_long_to_search(missed_updates(Object::counter, Kind::add)));
+  const History history = history_of(lengthened(missed_updates(Object::counter, Kind::add)));
   std::vector<Answer> reported;
   CheckOptions options;
   options.decided = [&](const Verdict& verdict) { reported.push_back(verdict.answer); };
   const std::vector<Verdict> verdicts = check(history, std::array{&kLinearizable, &kSequential}, options);
   EXPECT_EQ(reported, (std::vector{Answer::violated, Answer::violated}));
-  EXPECT_EQ(verdicts.front().implied_by, &kSequential);
   expect_true_evidence(verdicts.front());
 }
 

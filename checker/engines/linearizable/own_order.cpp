@@ -30,10 +30,10 @@
 namespace clio::linearizable {
 namespace {
 
-/// Each pair is an operation on the key and one that comes next in its process, if real time does not order them.
-std::vector<std::pair<OpId, OpId>> touching_pairs(const BaseRelations& relations, KeyId key) {
+/// Each pair is one of the operations and the next of them in its process, if real time does not order the two.
+std::vector<std::pair<OpId, OpId>> touching_pairs(const BaseRelations& relations, std::span<const OpId> among) {
   const History& history = relations.history();
-  std::vector<OpId> operations(relations.on_key(key).begin(), relations.on_key(key).end());
+  std::vector<OpId> operations(among.begin(), among.end());
   std::erase_if(operations, [&](OpId op) { return !keeps_its_place(history, op); });
   const auto place = [&](OpId op) { return std::pair(history.process(op), relations.position(op)); };
   std::sort(operations.begin(), operations.end(), [&](OpId a, OpId b) { return place(a) < place(b); });
@@ -54,30 +54,6 @@ bool keeps_own_order(const BaseRelations& relations, std::span<const OpId> order
     position = std::max(position, relations.position(op));
     return position == relations.position(op) || relations.optional(op);
   });
-}
-
-/// By operation: about when it happened, if the calls and returns of a process spread evenly over each tick of the clock.
-std::vector<std::uint32_t> likely_times(const BaseRelations& relations) {
-  const History& history = relations.history();
-  std::vector<Time> ticks;
-  for (const OpId op : relations.on_key(KeyId{})) ticks.insert(ticks.end(), {history.call(op), history.response(op)});
-  std::sort(ticks.begin(), ticks.end());
-  ticks.erase(std::unique(ticks.begin(), ticks.end()), ticks.end());
-  const std::size_t parts = std::numeric_limits<std::int32_t>::max() / (ticks.size() + 1);
-  std::vector<std::uint32_t> likely(history.size());
-  for (std::size_t p = 0; p < relations.session_count(); ++p) {
-    const std::span<const OpId> session = relations.session(id_at<ProcessId>(p));
-    std::vector<Time> times;
-    for (const OpId op : session)
-      times.insert(times.end(), {history.call(op), relations.optional(op) ? history.call(op) : history.response(op)});
-    for (std::size_t first = 0, end = 0; first < times.size(); first = end) {
-      while (end < times.size() && times[end] == times[first]) ++end;
-      const auto tick = static_cast<std::size_t>(std::lower_bound(ticks.begin(), ticks.end(), times[first]) - ticks.begin());
-      for (std::size_t i = first; i < end; ++i)
-        likely[index(session[i / 2])] += static_cast<std::uint32_t>(tick * parts + (i - first + 1) * parts / (end - first + 1));
-    }
-  }
-  return likely;
 }
 
 /// By operation: the place in `order` of the first observer that cannot come before it. What has a low one should be tried first.
@@ -179,11 +155,34 @@ Finding decide_with_own_order(const BaseRelations& relations, std::span<const Op
 
 }  // namespace
 
-bool own_order_matters(const BaseRelations& relations, KeyId key) {
-  return own_order_may_matter(relations) && !touching_pairs(relations, key).empty();
+std::vector<std::uint32_t> likely_times(const BaseRelations& relations) {
+  const History& history = relations.history();
+  std::vector<Time> ticks;
+  for (const OpId op : all_operations(history)) ticks.insert(ticks.end(), {history.call(op), history.response(op)});
+  std::sort(ticks.begin(), ticks.end());
+  ticks.erase(std::unique(ticks.begin(), ticks.end()), ticks.end());
+  const std::size_t parts = std::numeric_limits<std::int32_t>::max() / (ticks.size() + 1);
+  std::vector<std::uint32_t> likely(history.size());
+  for (std::size_t p = 0; p < relations.session_count(); ++p) {
+    const std::span<const OpId> session = relations.session(id_at<ProcessId>(p));
+    std::vector<Time> times;
+    for (const OpId op : session)
+      times.insert(times.end(), {history.call(op), relations.optional(op) ? history.call(op) : history.response(op)});
+    for (std::size_t first = 0, end = 0; first < times.size(); first = end) {
+      while (end < times.size() && times[end] == times[first]) ++end;
+      const auto tick = static_cast<std::size_t>(std::lower_bound(ticks.begin(), ticks.end(), times[first]) - ticks.begin());
+      for (std::size_t i = first; i < end; ++i)
+        likely[index(session[i / 2])] += static_cast<std::uint32_t>(tick * parts + (i - first + 1) * parts / (end - first + 1));
+    }
+  }
+  return likely;
 }
 
-History with_own_order_in_times(const BaseRelations& relations) {
+bool own_order_matters(const BaseRelations& relations, KeyId key) {
+  return own_order_may_matter(relations) && !touching_pairs(relations, relations.on_key(key)).empty();
+}
+
+History with_own_order_in_times(const BaseRelations& relations, Scope scope) {
   const History& history = relations.history();
   using Instant = std::pair<Time, std::size_t>;  // a time, and a step within it
   std::vector<Instant> begins, ends;
@@ -192,8 +191,10 @@ History with_own_order_in_times(const BaseRelations& relations) {
     ends.emplace_back(relations.settled(op), std::numeric_limits<std::size_t>::max());
   }
   const bool lists_calls = std::is_sorted(begins.begin(), begins.end());  // otherwise the file probably lists returns
-  for (std::size_t k = 0; k < history.key_count(); ++k) {
-    for (const auto& [earlier, later] : touching_pairs(relations, id_at<KeyId>(k))) {
+  for (std::size_t i = 0; i < (scope == Scope::per_key ? history.key_count() : relations.session_count()); ++i) {
+    const std::span<const OpId> among =
+        scope == Scope::per_key ? relations.on_key(id_at<KeyId>(i)) : relations.session(id_at<ProcessId>(i));
+    for (const auto& [earlier, later] : touching_pairs(relations, among)) {
       const Instant cut = std::max(Instant(history.call(later), 2 * index(lists_calls ? later : earlier)), begins[index(earlier)]);
       ends[index(earlier)] = std::min(ends[index(earlier)], cut);
       begins[index(later)].second = cut.second + 1;

@@ -21,8 +21,11 @@ namespace clio::linearizable {
 [[nodiscard]] bool own_order_matters(const BaseRelations& relations, KeyId key);
 
 /// Returns a view of the history (changed_view()) whose times are adjusted so that real time implies each process's own order. If the view
-/// is linearizable then so is the history, but the converse does not hold.
-[[nodiscard]] History with_own_order_in_times(const BaseRelations& relations);
+/// is linearizable then so is the history, but the converse does not hold. With Scope::all_keys, that order spans the keys.
+[[nodiscard]] History with_own_order_in_times(const BaseRelations& relations, Scope scope = Scope::per_key);
+
+/// By operation: about when it happened, if the calls and returns of a process spread evenly over each tick of the clock.
+[[nodiscard]] std::vector<std::uint32_t> likely_times(const BaseRelations& relations);
 
 /// Reorders the linearization in `by_real_time` so that it respects each process's own order as well as real time. Returns a violation if
 /// that is impossible. If `effort` is set, the search gives up after a number of steps that is linear in the history's size.
