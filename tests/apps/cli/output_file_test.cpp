@@ -148,17 +148,16 @@ TEST_F(OutputFiles, DrawLeavesASecondExerciseAlone) {
   }
 }
 
-TEST_F(OutputFiles, ConvertReplacesOnlyAnEarlierConversion) {
+TEST_F(OutputFiles, ConvertReplacesOtherContentOnlyByForce) {
   const std::string header = "client,op,key,value,start,end\n", monday = folder_.write("mon.csv", header + "a,put,x,1,1,2\n");
   const std::string tuesday = folder_.write("tue.csv", header + "b,put,y,2,3,4\n");
   expect_refused({"convert", monday, tuesday}, {"tue.csv", "--force"});
   expect_refused({"convert", history_, tuesday}, {"tue.csv", "--force"});
   expect_refused({"convert", monday, history_}, {"orders.jsonl", "--force"});
   for (const std::string format : {"native", "columnar", "lecture", "jepsen-edn", "jepsen-json", "csv"}) {
-    for (const std::string& in : {format == "csv" ? history_ : monday, format == "native" ? tuesday : history_})
-      EXPECT_EQ(run_clio({"convert", "--lossy", "--to", format, in, folder_ / format}).status, 0) << format;
+    EXPECT_EQ(run_clio({"convert", "--lossy", "--to", format, monday, folder_ / format}).status, 0) << format;
+    expect_refused({"convert", "--lossy", "--to", format, history_, folder_ / format}, {"--force"});
   }
-  expect_refused({"convert", "--to", "native", history_, folder_ / "native"}, {"--force"});
   EXPECT_EQ(run_clio({"record", "--protocol", "quorum", "--ops", "4", "-o", folder_ / "run.jsonl"}).status, 0);
   expect_refused({"convert", monday, folder_ / "run.jsonl"}, {"--force"});
   for (int round = 0; round < 2; ++round) EXPECT_EQ(run_clio({"convert", monday, folder_ / "out.csv"}).status, 0);

@@ -4,7 +4,6 @@
 #include <fstream>
 #include <ostream>
 
-#include "adapters/lint/lint_tally.hpp"
 #include "src/apps/cli/command.hpp"
 #include "src/apps/cli/help/help.hpp"
 #include "src/apps/cli/options/options.hpp"
@@ -73,7 +72,7 @@ class ConvertCommand final : public Command {
     command.add_option("--from,--format", from_, "The format of IN, from the list below")->default_str("detected")->type_name("FORMAT");
     command.add_option("--to", to_, "The format of OUT")->default_str("detected from its extension")->type_name(written_formats())->option_text("FORMAT");
     command.add_flag("--lossy", lossy_, "Omit data that the output format cannot represent, and print a warning");
-    command.add_flag("--force", force_, "Replace OUT even if it does not look like the output of an earlier conversion");
+    command.add_flag("--force", force_, "Replace OUT even if it already has other content");
     input_.add_reading(command, InputOptions::FormatOption::absent);
     command.footer(formats_section() + kConvertFooter);
   }
@@ -94,7 +93,7 @@ class ConvertCommand final : public Command {
     }
     if (loaded->history.has_scans() && to.id != "native")
       throw UsageError(in_ + " has scans, which Clio writes only in its native format; use --to native");
-    if (!force_ && !may_replace(*loaded, to)) {
+    if (!force_ && !may_replace(loaded->history, to)) {
       throw UsageError("the output would replace " + out_ + ", which contains " + what_it_holds(out_, beginning_of(out_)) +
                        "; choose another file name, or pass --force. 'clio convert' converts one file at a time");
     }
@@ -114,14 +113,12 @@ class ConvertCommand final : public Command {
   }
 
  private:
-  /// A file with the input's extension or format is probably another input, as in `clio convert *.csv`. Any other file is an earlier
-  /// output if Clio would write its history in exactly this way, unless it is a recording and the input is not.
-  [[nodiscard]] bool may_replace(const Loaded& input, const Format& to) const {
+  /// True if writing OUT loses nothing.
+  [[nodiscard]] bool may_replace(const History& history, const Format& to) const {
     const bool is_stream = out_ == "-" || (out_.starts_with("/dev/") && !out_.starts_with("/dev/shm/"));
-    if (is_stream || beginning_of(out_).empty() || is_written_as(input.history, to, out_)) return true;
-    if (input.format == &to || std::filesystem::path(in_).extension() == std::filesystem::path(out_).extension()) return false;
-    const Result<Loaded, std::vector<InputError>> old = load(out_, &to, {.object = input.history.header().user, .allow_untested = true});
-    return old && (recorded_by_clio(input.history) || !recorded_by_clio(old->history)) && is_written_as(old->history, to, out_);
+    std::error_code unknown;
+    const bool has_content = std::filesystem::is_regular_file(out_, unknown) && !std::filesystem::is_empty(out_, unknown);
+    return is_stream || !has_content || is_written_as(history, to, out_);
   }
 
   [[nodiscard]] const Format& target() const {
