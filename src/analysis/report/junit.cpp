@@ -23,10 +23,6 @@ std::string failure_text(const Judgement& judgement, const Verdict& verdict, con
 
 std::string violation(const Judgement& judgement, const Verdict& verdict, const FilePlaces* places, JUnitCounts& counts) {
   const Counterexample& counterexample = *verdict.counterexample;
-  if (judgement.classified) {
-    ++counts.skipped;
-    return junit_element("skipped", {}, "violated, but not requested with -m: " + name_of(counterexample));
-  }
   ++counts.failures;
   const std::string text = counterexample.explanation.empty() ? std::string() : failure_text(judgement, verdict, places);
   return junit_element("failure", name_of(counterexample), std::string(verdict.model->id) + " is violated", text);

@@ -37,10 +37,10 @@ TEST(JUnit, SaysHowToSearchLonger) {
   EXPECT_TRUE(has(report, "To search longer: clio check -m pram")) << report;
 }
 
-TEST(JUnit, SkipsViolationsThatNobodyAskedAbout) {
+TEST(JUnit, FailsViolationsThatNobodyAskedAbout) {
   Judgement judgement = test::made_judgement();
   judgement.classified = true;
-  EXPECT_TRUE(has(junit_suite(judgement), "failures=\"0\" errors=\"1\" skipped=\"1\""));
+  EXPECT_TRUE(has(junit_suite(judgement), "failures=\"1\" errors=\"1\" skipped=\"0\""));
 }
 
 TEST(JUnit, MakesAnUnreadableFileAnError) {
