@@ -37,7 +37,7 @@ clio_tiered_library(clio_adapters SOURCES ${clio_adapters_sources}
   ONCE load/format asked_durations moved_times folder_contents session_files "files/(files|temporary)" "load/(other_files|unrecognised)"
        configuration_text shell_word shipped object_workload native_header recording/torn "jepsen/(advice|nemesis)"
        "formats/(axe|etcd|fastlin|lecture|limo|maelstrom|porcupine|schedule|viper)/[a-z_]+" "table/(advice|column_questions|command|doubts|rules|read_as|skipped_lines|write_results)"
-       names/hints "load/(rereading|weighing)")
+       names/hints "load/(assumptions|rereading|weighing)")
 target_sources(clio_adapters PRIVATE ${clio_shipped})
 target_include_directories(clio_adapters SYSTEM PRIVATE ${CLIO_LUA_HEADERS} ${Boost_INCLUDE_DIRS} ${CLIO_UTFCPP_HEADERS})
 add_library(clio::adapters ALIAS clio_adapters)

@@ -26,7 +26,8 @@ struct Model;
 struct UserCommand;
 namespace table {
 struct Doubt;
-}
+class JoinedRows;
+}  // namespace table
 
 /// What a format leaves open, as options; each has the format's usual meaning as its default.
 struct ReadOptions {
@@ -68,6 +69,7 @@ struct ReadOptions {
   /// Without this, load() and load_bytes() add the note `no-reads` to a log in which no operation returned a result, and check() and classify() then
   /// answer unknown instead of satisfied. A caller that sets `asked` applies that rule itself.
   bool allow_untested = false;
+  table::JoinedRows* joined_rows = nullptr;              ///< borrowed; makes the tables of one run follow the same rules
 };
 
 /// Begins each option in the message of a rejection. Any other line break in a message comes from the user's file.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
@@ -188,8 +189,17 @@ class OrderedTimes {
       answered_ = false;
     }
     answered_ = answered_ || answer;
+    if (!shifted_.empty() && shifted_.back().first == now_) {
+      if (shifted_.back().second != time) shifted_.back().second = kNever;
+    } else if (now_ != time) {
+      shifted_.emplace_back(now_, time);
+    }
+    furthest_ = std::max(furthest_, now_ - time);
     return now_;
   }
+
+  [[nodiscard]] const ShiftedTimes::Pairs& shifted() const { return shifted_; }
+  [[nodiscard]] Time furthest() const { return furthest_; }  ///< the largest shift
 
   /// True if an invocation could not be moved because the time had reached its maximum.
   [[nodiscard]] bool exhausted() const { return exhausted_; }
@@ -198,6 +208,8 @@ class OrderedTimes {
   Time now_ = std::numeric_limits<Time>::min();
   bool answered_ = false;  ///< a response already has the time `now_`
   bool exhausted_ = false;
+  ShiftedTimes::Pairs shifted_;
+  Time furthest_ = 0;
 };
 
 }  // namespace clio::events

@@ -14,6 +14,7 @@
 #include "adapters/formats/final_marks.hpp"
 #include "adapters/lint/gaps.hpp"
 #include "adapters/lint/lint_tally.hpp"
+#include "adapters/lint/locks.hpp"
 #include "adapters/lint/missing_answers.hpp"
 #include "base/text/blanks.hpp"
 #include "base/text/look_alike.hpp"
@@ -295,7 +296,12 @@ void Linter::look_at_repeated_values() {
 
 /// A process surely holds a lock from the answer of its acquire to the call of its release. Where others do so at the same time, again and again, it may be no lock.
 void Linter::look_at_holders() {
-  if (history_.object() != Object::mutex || !history_.timed()) return;
+  if (history_.object() != Object::mutex) return;
+  if (const OpId again = first_reentry(base_); again != kNoOp) {
+    const std::string what = "a process acquired a lock that it already held", advice = "; if the lock is reentrant, add --object reentrant-mutex";
+    report("reentrant-lock", {again, 1}, what + " (first: " + op_text(again) + ")" + advice, what + advice);
+  }
+  if (!history_.timed()) return;
   struct Hold {
     OpId acquire;
     Time until;

@@ -335,7 +335,19 @@ class Detective {
       if (converted_.add(op)) conversion_ = describe(*other) + " was written but " + describe(value) + " was read" + at_key(op);
       return true;
     }
-    return has_look_alike(op, value);
+    return has_python_bytes(op, value) || has_look_alike(op, value);
+  }
+  bool has_python_bytes(OpId read, const Value& value) {
+    const std::optional<std::string_view> bytes = value.as_string() != nullptr ? in_python_bytes(*value.as_string()) : std::nullopt;
+    if (!bytes) return false;
+    const Value text{std::string(*bytes)};
+    if (!held(history_.key(read), text) && !held(history_.key(read), converted(text, false).value_or(text))) return false;
+    if (look_alikes_.count == 0 && look_alikes_.add(read)) {
+      const std::string message =
+          "a read returned " + describe(value) + ", which is how Python prints bytes; decode the value before you log it";
+      report("similar-names", look_alikes_, message, message);
+    }
+    return true;
   }
   /// Whether it was written to a key that has the same name with another type.
   bool look_elsewhere(OpId op, const Value& value) {

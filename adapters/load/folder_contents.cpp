@@ -77,8 +77,9 @@ std::vector<std::pair<std::string, std::string>> first_object(std::string_view b
 }
 
 /// Whether Clio wrote the text, but not as a history: verdicts, results and pages (docs/schema), traces (docs/formats/trace.md), the log of
-/// a gate's runs (docs/gate.md).
+/// a gate's runs (docs/gate.md), anomalous reads (docs/anomalies.md).
 bool is_report(std::string_view beginning) {
+  if (is_list_of_anomalies(beginning)) return true;
   const auto fields = first_object(beginning);
   const auto is = [&](std::size_t i, std::string_view name) { return i < fields.size() && fields[i].first == name; };
   if (is(0, "schema")) return true;

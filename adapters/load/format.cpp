@@ -29,6 +29,7 @@
 #include "adapters/formats/timekiller/timekiller.hpp"
 #include "adapters/formats/viper/viper.hpp"
 #include "adapters/lint/gaps.hpp"
+#include "adapters/load/rounded_numbers.hpp"
 #include "base/files/compressed.hpp"
 #include "base/files/files.hpp"
 #include "base/files/input_text.hpp"
@@ -232,6 +233,12 @@ HistoryOrErrors unless_initial_is_wrong(HistoryOrErrors history, const ReadOptio
   return whole_file("--initial " + options.initial->to_json() + " is a JSON object, which this file accepts only as the state of a user-defined object; pass a single initial value, which applies to all keys");
 }
 
+HistoryOrErrors unless_rounded(HistoryOrErrors history, const Format& format, std::string_view text, const ReadOptions& options) {
+  if (!history || format.id == "columnar") return history;
+  if (const std::optional<InputError> error = numbers_rounded_alike({&text, 1}, *history, options)) return Unexpected(std::vector{*error});
+  return history;
+}
+
 /// Whether a text that the guessed format has refused is clearly something else, so that the reader's error would mislead.
 bool was_wrong_guess(const Format& format, std::string_view text, const InputError& error) {
   const std::string_view beginning = text.substr(0, kBeginningBytes);
@@ -306,13 +313,20 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
     format = format_named("schedule");
     history = read_as_object(*format, text, with_owner);
   }
+  if (!history && options.columns.empty() && (format->id == "lecture" || (format->id == "csv" && !given))) {  // a diagram, saved from a spreadsheet
+    const std::string sheet = with_tabs(text);
+    if (sheet != text && recognises_lecture(sheet)) {
+      LoadedOrErrors diagram = load_text(path, std::make_shared<const InputText>(InputText::of(sheet).value()), format_named("lecture"), options);
+      if (diagram) return diagram;
+    }
+  }
   if (!history && !given && options.columns.empty() && was_wrong_guess(*format, text, history.error().front())) return unknown_format(text, path);
   const bool skips_lines = format->id == "json" || format->id == "jepsen-log";
   if (const std::size_t line = history && !history->empty() && !given && skips_lines ? line_of_prose(text, *history) : 0; line != 0) {
     const std::string message = "found what looks like documentation with example operations; expected a history. If this is a log, add --format ";
     return Unexpected(std::vector<InputError>{{line, message + std::string(format->id)}});
   }
-  history = unless_initial_is_wrong(std::move(history), options);
+  history = unless_rounded(unless_initial_is_wrong(std::move(history), options), *format, text, options);
   if (history) history = with_asked_durations(*std::move(history), format, options);
   if (!history) return Unexpected(naming_the_encoding(std::move(history).error(), path));
   if (options.wanted_key && history->has_scans()) return whole_file(std::string(kScansSpanKeys));
@@ -356,7 +370,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
 
 HistoryOrErrors read_text(const Format& format, std::string_view text, const ReadOptions& options) {
   LoadedOrErrors loaded = with_rereading(options, [&](const ReadOptions& with) -> LoadedOrErrors {
-    HistoryOrErrors history = unless_initial_is_wrong(read_as_object(format, text, with), with);
+    HistoryOrErrors history = unless_rounded(unless_initial_is_wrong(read_as_object(format, text, with), with), format, text, with);
     if (history) history = with_asked_durations(*std::move(history), &format, with);
     if (!history) return Unexpected(std::move(history).error());
     return Loaded{std::move(history).value(), &format};

@@ -17,6 +17,18 @@ constexpr Time kMovedStepsMin = 10;  // where the unit is unknown
 
 }  // namespace
 
+void keep_shifts(const events::OrderedTimes& times, Header& header) {
+  if (!times.shifted().empty()) header.shifted_times.pairs = std::make_shared<const ShiftedTimes::Pairs>(times.shifted());
+}
+
+std::optional<Time> recorded_time(const Header& header, Time time) {
+  if (const auto& pairs = header.shifted_times.pairs) {
+    const auto found = std::partition_point(pairs->begin(), pairs->end(), [&](const auto& pair) { return pair.first < time; });
+    if (found != pairs->end() && found->first == time) time = found->second;
+  }
+  return time == kNever || !header.order_for_times.empty() ? std::nullopt : std::optional(time);
+}
+
 void note_moved_times(Time furthest, Header& header) {
   const Result<Time, std::string> least = time_of(kMovedMin, header.time_unit);
   if (furthest < (least ? std::max<Time>(*least, 2) : kMovedStepsMin)) return;

@@ -39,6 +39,12 @@ std::string about_test(const std::string& path, const ReadOptions& options) {
 
 }  // namespace
 
+bool is_list_of_anomalies(std::string_view text) {
+  const std::string_view first_line = text.substr(0, text.find('\n'));
+  const auto has = [&](std::string_view column) { return first_line.find(column) != std::string_view::npos; };
+  return has("anomaly") && has("cause") && has("exact") && has("missed_operation");
+}
+
 std::string about_other_file(std::string_view text, const std::string& path, const ReadOptions& options) {
   const std::string file = path == "-" ? "FILE" : shell_quoted(path);
   const std::string pipe = file + " | " + command_for_input(options, "-").text();
@@ -47,6 +53,7 @@ std::string about_other_file(std::string_view text, const std::string& path, con
       return "found a file compressed by " + std::string(packed.by) +
              "; expected text, or text compressed by gzip or Zstandard. Run: " + std::string(packed.command) + " " + pipe;
   }
+  if (is_list_of_anomalies(text.substr(0, kBeginningBytes))) return "found a list that --anomalies wrote; expected a history";
   if (text.starts_with("JEPSEN") && has_zero(text.substr(6, 8))) return about_test(path, options);
   if (text.starts_with("PK\x03\x04") && has_zero(text.substr(4, 26))) {
     return text.substr(0, 4096).find("[Content_Types].xml") != std::string_view::npos ||

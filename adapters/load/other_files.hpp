@@ -15,4 +15,7 @@ inline constexpr std::array<std::string_view, 3> kEventsOfRun{"history.edn", "hi
 /// how to get the history from it. Returns an empty string for text files and for unknown binary files.
 [[nodiscard]] std::string about_other_file(std::string_view text, const std::string& path, const ReadOptions& options = {});
 
+/// True if the text begins like the output of --anomalies, even if a spreadsheet has saved it again.
+[[nodiscard]] bool is_list_of_anomalies(std::string_view text);
+
 }  // namespace clio

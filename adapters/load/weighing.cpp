@@ -12,7 +12,7 @@
 #include <span>
 
 #include "adapters/load/asked_durations.hpp"
-#include "adapters/objects/shipped.hpp"
+#include "adapters/load/assumptions.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/doubts.hpp"
 #include "checker/check.hpp"
@@ -28,7 +28,7 @@ enum class Dependence : std::uint8_t { none, possible, certain };
 
 class Weigher {
  public:
-  Weigher(const ReadOptions& options, const std::function<LoadedOrErrors(const ReadOptions&)>& read)
+  Weigher(const ReadOptions& options, const ReadAgain& read)
       : options_(options), asked_(options.asked.value_or(ReadOptions::Asked())), read_(read) {}
 
   /// Takes the verdicts that the other readings are compared with.
@@ -109,31 +109,13 @@ class Weigher {
 
   const ReadOptions& options_;
   ReadOptions::Asked asked_;
-  const std::function<LoadedOrErrors(const ReadOptions&)>& read_;
+  const ReadAgain& read_;
   const History* first_ = nullptr;
   std::vector<const Model*> satisfied_, violated_;
   std::map<table::Mapping, Dependence> trials_;
   bool is_undecided_ = false;  // of the reader's own reading
   bool gave_up_ = false;       // a trial has reached a limit, and further ones would only cost time
 };
-
-/// The built-in counter and text ignore what an update returned. Returns a question if these results, taken as the new state, change a
-/// verdict.
-std::optional<InputError> question_about_results(const History& history, ReadOptions options,
-                                                 const std::function<LoadedOrErrors(const ReadOptions&)>& read) {
-  const bool is_counter = history.object() == Object::counter;
-  if (!options.asked || options.object || !(is_counter || history.object() == Object::text)) return std::nullopt;
-  const Warning* const note = find_note(history.header(), "unchecked-results");
-  if (note == nullptr) return std::nullopt;
-  const std::string script = is_counter ? "tally" : "echo-text";
-  options.object = shipped_object(script);
-  options.read_as = nullptr;
-  const LoadedOrErrors other = read(options);
-  if (!other || !verdicts_differ(history, other->history, *options.asked)) return std::nullopt;
-  return InputError{0, note->text.substr(0, note->text.find(';')) + ", but the verdict may depend on them." +
-                           table::choice(std::string("If each is the new ") + (is_counter ? "sum" : "text") + ", add --object " + script) +
-                           table::choice("If they can be ignored, add --object " + std::string(name_of(history.object())))};
-}
 
 }  // namespace
 
@@ -158,7 +140,8 @@ bool verdicts_differ(const History& one, const History& other, const ReadOptions
   return std::find_first_of(first.begin(), first.end(), second.begin(), second.end(), contradict) != first.end();
 }
 
-LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<LoadedOrErrors(const ReadOptions&)>& read) {
+LoadedOrErrors read_and_weigh(const ReadOptions& options, const ReadAgain& read_file) {
+  const ReadAgain read = [&](const ReadOptions& with) { return with_mapped_commits(read_file(with), with); };
   if (options.doubts != nullptr) return read(options);
   std::vector<Doubt> doubts;
   ReadOptions listing = options;
@@ -166,7 +149,7 @@ LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<Lo
   LoadedOrErrors loaded = read(listing);
   std::vector<Doubt> unweighed;
   listing.doubts = &unweighed;
-  if (const auto question = loaded ? question_about_results(loaded->history, listing, read) : std::nullopt)
+  if (const auto question = loaded ? question_about_assumptions(*loaded, listing, read) : std::nullopt)
     return Unexpected(std::vector{*question});
   std::stable_sort(doubts.begin(), doubts.end(), [](const Doubt& a, const Doubt& b) { return a.rows < b.rows; });  // errors are rare
   const auto others = std::stable_partition(doubts.begin(), doubts.end(), [](const Doubt& doubt) { return doubt.suggests_outcome; });

@@ -169,8 +169,9 @@ std::string known_words() {
   std::string text;
   for (const std::string_view name : kFieldNames) text += std::string(text.empty() ? "" : ", ") + std::string(name);
   return text +
-         ", from, to, prefix, limit, where, descending, answer, final, exact, loose, ties, an operation (read, write, ...), begin, commit, "
-         "rollback, or ok, no, fail, unknown or invoke";
+         ", from, to, prefix, limit, where, descending, answer, final, exact, loose, ties, commits, an operation (read, write, ...), "
+         "begin, "
+         "commit, rollback, or ok, no, fail, unknown or invoke";
 }
 
 /// "call_ms": one of Clio's words for times, with the unit of the file's.
@@ -337,6 +338,9 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
     } else if (clio == "ties") {  // the reader of tables looks it up
       if (text != "concurrent" && text != "ordered" && wrong_.empty())
         wrong_ = "found ties=" + text + " in the mapping; expected ties=concurrent or ties=ordered";
+    } else if (clio == "commits") {  // with_mapped_commits() looks it up
+      if (text != "later" && text != "included" && wrong_.empty())
+        wrong_ = "found commits=" + text + " in the mapping; expected commits=later or commits=included";
     } else if (clio == "exact" || clio == "loose") {
       add(spellings_, clio, words, clio == "exact" ? Spelling::exact : Spelling::loose);
     } else if (wrong_.empty()) {

@@ -63,7 +63,7 @@ void note_spelling(Column& column, const Cell& cell, bool integer) {
     column.integers = true;
   } else if (text.ends_with(".0") && text.size() < 18 && text != "-0.0" && is_whole_number(text.substr(0, text.size() - 2))) {
     column.point_zero = true;
-  } else if (text.front() == '"') {
+  } else if (text.front() == '"' || text.starts_with("b'")) {
     column.unusual = true;
   } else if (!column.unusual && (is_digit(text.front()) || text.front() == '-' || text.front() == '\xEF')) {
     const auto is_other_letter = [](char c) { return (c | 0x20) >= 'a' && (c | 0x20) <= 'z' && (c | 0x20) != 'e'; };
@@ -109,7 +109,10 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
       if (text.empty() || (!text_of_json && (cells[c].type != Cell::Type::bare || !column.keys))) continue;
     }
     ++column.filled;
-    if (column.follows_call && first_call_ < cells.size()) column.follows_call = !is_earlier_time(text, cells[first_call_].text);
+    if (column.follows_call && first_call_ < cells.size() && is_earlier_time(text, cells[first_call_].text)) {
+      column.follows_call = text == "0" || text == "-1";  // there was no response
+      ++column.unset_times;
+    }
     column.arrays = column.arrays || text.front() == '[';
     const bool integer = is_whole_number(text);
     column.letters = column.letters || !is_digit(text.front());
@@ -134,6 +137,15 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
     }
   }
   if (!cells.empty()) ++rows_;
+}
+
+void Columns::look_at_other_files(const std::vector<std::string>& names, const std::vector<std::vector<Cell>>& rows) {
+  const std::vector<Column> own = columns_;
+  for (const std::vector<Cell>& cells : rows) look(names, cells);
+  for (std::size_t c = 0; c < own.size(); ++c) {  // each file may number its own rows
+    columns_[c].repeats = own[c].repeats;
+    columns_[c].row_numbers = own[c].row_numbers;
+  }
 }
 
 void Columns::take(Field field, std::size_t column) {
@@ -350,7 +362,7 @@ void Columns::take_ret() {
   if (first_call_ == kNone || has_clear_return() || std::any_of(columns_.begin(), columns_.end(), is_duration)) return;
   for (std::size_t c = 0; c < columns_.size(); ++c) {
     const Column& column = columns_[c];
-    const bool is_in_most_rows = 3 * column.filled >= 2 * columns_[first_call_].filled;
+    const bool is_in_most_rows = 3 * (column.filled - column.unset_times) >= 2 * columns_[first_call_].filled;
     const bool varies = column.words.size() > 1 || rows_ == 1;
     if (column.follows_call && !column.used && !is_ruled(c) && is_in_most_rows && varies && holds_times(column)) take(Field::response, c);
   }

@@ -40,7 +40,8 @@ struct Column {
   bool unusual = false;     ///< some CSV cell may be an oddly spelled number (1.10, 007), or has spaces or quotes around it
   bool arrays = false;      ///< some cell begins with [
   bool has_empty_string = false;
-  bool follows_call = false;                   ///< the column is named `ret`, and no cell is earlier than the call time in its row
+  bool follows_call = false;                   ///< the column is named `ret`, and no time in it is earlier than the call time in its row
+  std::size_t unset_times = 0;                 ///< the number of cells that are 0 or -1; tracked only if follows_call
   std::array<std::size_t, 3> time_forms = {};  ///< the number of cells that have each TimeForm; tracked only if may_be_time
 
   /// True if all cells are ISO 8601 dates with a time zone, or all are such dates without one.
@@ -62,6 +63,8 @@ class Columns {
 
   /// Adds a row's cells to the samples of the columns.
   void look(const std::vector<std::string>& names, const std::vector<Cell>& cells);
+  /// Likewise, for a sample of the rows that --join reads with this file.
+  void look_at_other_files(const std::vector<std::string>& names, const std::vector<std::vector<Cell>>& rows);
   /// Assigns a column to each Field; call it after look() has seen all rows. Returns an error message, or an empty string.
   [[nodiscard]] std::string settle();
   /// Takes rules() from the current options. Returns an error message, or an empty string.

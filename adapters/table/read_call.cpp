@@ -91,7 +91,7 @@ void TableReader::survey_answers() {
   if (!columns_.has(Field::result) || columns_[Field::result].filled == columns_.rows()) return;
   std::map<std::string, std::string, std::less<>> last;  // by process: its operation, for completions that do not repeat it
   std::set<std::string> words;
-  source_.restart();
+  restart_with_joined_rows();
   while (next_row()) {
     const Cell& result = cell(Field::result);
     if (!source_.fault().empty()) continue;

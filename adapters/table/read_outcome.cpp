@@ -58,7 +58,7 @@ std::string TableReader::survey_results() {
   std::map<std::string, bool, std::less<>> reading;  // by process: whether its last call reads, for answers that do not repeat it
   const std::string initial = options_.initial.value_or(builder_.header().initial).to_json();
   note_stored({Cell::Type::json, initial});
-  source_.restart();
+  restart_with_joined_rows();
   while (next_row()) {
     if (!source_.fault().empty()) continue;
     const std::optional<Kind> kind = kind_of(cell(Field::op).text);
@@ -178,6 +178,7 @@ std::string TableReader::read_outcome(Operation& row) {
   for (const WordRule* rule : said_) obey(*rule, row);
   if (row.status != Status::ok && reads(row.kind)) look_for_nothing_found(row);
   if (row.status != Status::ok || ruled_answer_) return {};
+  if (std::string wrong = zero_cells_.empty() ? "" : look_for_blank_flag(row.kind); !wrong.empty()) return wrong;
   if (std::string wrong = row.kind == Kind::cas ? look_for_success() : ""; !wrong.empty()) return wrong;
   if (!other_columns_.empty()) read_other_cells(row, told);
   return {};
@@ -304,7 +305,7 @@ void TableReader::look_at_results() {
   };
   if (const Value initial = options_.initial.value_or(builder_.header().initial); !initial.is_null())
     explain(initial.as_string() != nullptr ? *initial.as_string() : initial.to_json(), true);
-  source_.restart();
+  restart_with_joined_rows();
   while (next_row()) {
     const std::optional<Kind> kind = kind_of(cell(Field::op).text);
     if (given(Field::value)) explain(cell(Field::value).text, kind && !reads(*kind));

@@ -297,7 +297,9 @@ std::string TableReader::read_given(Operation& row) {
   }
   if (!note_unknown(row.kind, named) && text.type == Cell::Type::missing && !presence_ && !starts_empty_)
     return "found a " + std::string(name_of(row.kind)) + " without its value in the field " + shown(columns_[Field::value].name) +
-           "; expected a value or null";
+           "; expected a value or null." +
+           choice(std::string("If Go's omitempty left out a zero value, add --initial ") +
+                  (columns_[Field::value].letters ? R"('""')" : "0"));
   return value(Field::value, Spellings::Use::stored, row.value);
 }
 
@@ -346,11 +348,13 @@ std::string TableReader::read_answer(Operation& row) {
   if (said && row.status == Status::ok && *said != Outcome::ok) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
   if (!said && row.status == Status::ok && in_value && in_result && cell(Field::value).text != cell(Field::result).text &&
       !names_.has_only_answers()) {
+    const std::string& column = columns_[Field::result].name;
+    std::vector<Reading> readings{{"the result is what was returned, and the value is only what the test expected", {{"answer", column}}},
+                                  {"the result column contains outcomes such as ok and fail", {{"status", ""}}}};
+    if (columns_[Field::result].follows_call && columns_.has(Field::call) && !columns_.has(Field::response))
+      readings.insert(readings.begin(), {"the result is the return time", {{"return", column}}});
     return "found the value " + shown(cell(Field::value).text) + " and the result " + shown(cell(Field::result).text) + " for the same " +
-           std::string(name_of(row.kind)) + "; expected only one returned value." +
-           offer(options_, {{"the result is what was returned, and the value is only what the test expected",
-                             {{"answer", columns_[Field::result].name}}},
-                            {"the result column contains outcomes such as ok and fail", {{"status", ""}}}});
+           std::string(name_of(row.kind)) + "; expected only one returned value." + offer(options_, readings);
   }
   const Field answer = said ? Field::value : field_of_answer();
   if (row.status == Status::ok) {
@@ -381,6 +385,7 @@ std::string TableReader::read_success(Operation& row) {
     const bool ok_is_yes = (row.kind == Kind::cas && (given(Field::status) || !said_.empty())) || options_.columns.contains("no") ||
                            options_.columns.contains(operation_ + ".no");
     if (ok_is_yes && !columns_.has(Field::success)) return {};
+    if (columns_.has(Field::success)) return ask_about_blank_flag(row.kind, columns_.of(Field::success));
     return "found no success flag for " + std::string(name_of(row.kind)) +
            "; expected true or false. If a column contains the flag, map success=COLUMN. If a particular value means false, map no=WORD";
   }

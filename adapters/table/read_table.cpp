@@ -42,6 +42,7 @@ HistoryOrErrors TableReader::read() {
   const InputError end{source_.line(), source_.fault()};
   if (any || !source_.names().empty()) {
     if (columns_.rows() == 0) columns_.look(source_.names(), {});
+    if (options_.joined_rows != nullptr) look_at_joined_rows();
     std::string wrong = columns_.settle();
     if (const Mapping events = wrong.empty() ? events_in_operations() : Mapping(); !events.empty()) {
       const ReadOptions paired = with_mapping(options_, events);
@@ -65,7 +66,7 @@ HistoryOrErrors TableReader::read() {
   }
   if (!full() && !source_.fault().empty()) error(source_.fault());
   if (errors_.empty()) look_for_late_ids();
-  statements_.finish(builder_);
+  statements_.finish(builder_, commits());
   if (errors_.empty()) look_at_results();
   if (errors_.empty()) add_events();
   if (errors_.empty()) settle_object();
@@ -77,6 +78,18 @@ HistoryOrErrors TableReader::read() {
   if (errors_.empty()) write_notes();
   if (errors_.empty() && options_.read_as && columns_.has(Field::op)) *options_.read_as = read_as();
   return finish();
+}
+
+void TableReader::look_at_joined_rows() {
+  JoinedRows::Sample sample = options_.joined_rows->sample_for(source_, names_);
+  columns_.look_at_other_files(sample.names, sample.rows);
+  joined_rows_ = std::move(sample.rows);
+}
+
+/// Starts a pass that finds the rules of the log. With --join, next_row() then returns the sample of all files before this file's rows.
+void TableReader::restart_with_joined_rows() {
+  source_.restart();
+  next_joined_row_ = joined_rows_;
 }
 
 HistoryOrErrors TableReader::finish() {
@@ -179,7 +192,10 @@ std::string TableReader::prepare() {
 
 /// The next row, with the texts of joined columns in one.
 bool TableReader::next_row() {
-  if (!source_.next(cells_)) {
+  if (!next_joined_row_.empty()) {
+    cells_ = next_joined_row_.front();
+    next_joined_row_ = next_joined_row_.subspan(1);
+  } else if (!source_.next(cells_)) {
     columns_.select({});
     return false;
   }
@@ -449,13 +465,9 @@ void TableReader::add_events() {
     }
   }
   events::OrderedTimes times;
-  Time moved = 0;
-  for (const Moment& moment : moments) {
-    const Time next = times.next(*moment.time, moment.answer);
-    moved = std::max(moved, next - *moment.time);
-    *moment.time = next;
-  }
-  if (point_) note_moved_times(moved, builder_.header());
+  for (const Moment& moment : moments) *moment.time = times.next(*moment.time, moment.answer);
+  if (point_) keep_shifts(times, builder_.header());
+  if (point_) note_moved_times(times.furthest(), builder_.header());
   if (calls_) fill_calls();
   if (!errors_.empty()) return;
   for (SavedRow& saved : saved_ ? saved_->rows() : std::span<SavedRow>()) {
@@ -470,6 +482,14 @@ void TableReader::add_events() {
   }
 }
 
+Statements::Commits TableReader::commits() {
+  for (const std::string& word : columns_[Field::op].words) {
+    if (boundary_of(word) == Statements::Boundary::commit) return Statements::Commits::logged;
+  }
+  const bool is_included = options_.columns.contains("commits") && options_.columns.at("commits") == "included";
+  return is_included ? Statements::Commits::included : Statements::Commits::unknown;
+}
+
 void TableReader::look_for_late_ids() {
   const std::size_t line = columns_.has(Field::txn) && names_.columns_of(Field::txn).empty() ? statements_.read_before_late_name() : 0;
   if (line == 0) return;
@@ -481,6 +501,13 @@ void TableReader::look_for_late_ids() {
 }
 
 void TableReader::settle_object() {
+  if (!joined_rows_.empty()) {  // the operations of the other files count too
+    for (const std::string& word : columns_[Field::op].words) {
+      const std::optional<Kind> kind = kind_of(word);
+      if (kind) kinds_ |= 1U << static_cast<unsigned>(kind == Kind::remove && remove_is_delete_ ? Kind::erase : *kind);
+    }
+    arrays_ = arrays_ || columns_[Field::value].arrays || columns_[Field::result].arrays;
+  }
   if (!object_known_ && builder_.size() != 0) {
     const std::optional<Object> object = object_shown_by(kinds_, arrays_);
     const std::string found =
@@ -596,6 +623,10 @@ void TableReader::write_notes() {
 }
 
 HistoryOrErrors read_table(Source& source, const ReadOptions& options, Header header, bool object_known) {
+  if (options.joined_rows != nullptr && options.joined_rows->is_sampling()) {
+    options.joined_rows->add(source, Names(options));
+    return HistoryBuilder().build();
+  }
   const auto reader = std::make_shared<TableReader>(source, options, std::move(header), object_known);
   const std::size_t earlier_doubts = options.doubts != nullptr ? options.doubts->size() : 0;
   HistoryOrErrors history = reader->read();

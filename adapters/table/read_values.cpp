@@ -100,6 +100,9 @@ Cell TableReader::as_text_if_needed(const Cell& text) const {
 
 /// The answer of a successful read. A word that nobody has stored may be an error instead.
 std::string TableReader::read_found(Operation& row, Field answer) {
+  const bool may_be_zero_value = presence_ && cell(answer).text == "0" && said_.empty();
+  if (may_be_zero_value && !has_found(cell(answer)) && columns_[presence_->column].words.size() == 1)
+    return ask_about_blank_flag(row.kind, presence_->column);
   if (has_found(cell(answer)) == false) {
     row.value = builder_.value(absent_);
     if (!given(answer) || cell(answer).text == "0" || cell(answer).text == "-1") return {};

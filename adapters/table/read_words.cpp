@@ -31,6 +31,7 @@ void TableReader::apply_rules() {
   const std::size_t answer = is_read ? columns_.of(given(Field::value) ? Field::value : Field::result) : Columns::kNone;
   for (const WordRule& rule : columns_.rules().words) {
     if (!rule.operation.empty() && rule.operation != operation_) continue;
+    if (rule.column && rule.word.empty() && (*rule.column >= cells_.size() || is_blank(cells_[*rule.column]))) said_.push_back(&rule);
     for (std::size_t c = 0; c < cells_.size(); ++c) {
       if (rule.word.empty() || cells_[c].text != rule.word) continue;
       const bool is_name = rule.word.front() >= 'A';  // a number may be a value

@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "adapters/names/hints.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/table/table_reader.hpp"
 
 namespace clio::table {
@@ -45,7 +46,8 @@ std::optional<bool> TableReader::has_found(const Cell& answer) const {
   if (!presence_) return std::nullopt;
   const Cell flag = presence_->column < cells_.size() ? cells_[presence_->column] : Cell();
   if (!is_blank(flag)) return truth_of(flag) == presence_->if_found;
-  if (is_only_ever_true(columns_[presence_->column]) && (answer.text.empty() || answer.text == "0")) return !presence_->if_found;
+  if (flag.type == Cell::Type::missing && is_only_ever_true(columns_[presence_->column]) && (answer.text.empty() || answer.text == "0"))
+    return !presence_->if_found;
   return answer.text.empty() ? std::optional(false) : std::nullopt;
 }
 
@@ -71,7 +73,7 @@ bool TableReader::may_have_zero_values(const Value& initial) const {
 
 TableReader::ZeroSurvey TableReader::survey_zero_values(std::string_view zero) {
   ZeroSurvey survey{.nonzero = std::vector<std::uint32_t>(columns_.count())};
-  source_.restart();
+  restart_with_joined_rows();
   while (next_row()) {
     if (!source_.fault().empty()) continue;
     const std::optional<Kind> kind = kind_of_row();
@@ -157,6 +159,25 @@ std::optional<Kind> TableReader::kind_of_row() {
   return kind == Kind::remove && remove_is_delete_ ? Kind::erase : kind;
 }
 
+/// An encoder omits a false field, but an empty cell or a null may also mean that there was no response.
+std::string TableReader::look_for_blank_flag(Kind kind) const {
+  if (!said_.empty() || given(Field::success) || (given(Field::result) && !reads(kind))) return {};
+  for (const ZeroCells& zero : zero_cells_) {
+    const bool is_flag = zero.column == columns_.of(Field::success) || zero.column == columns_.of(Field::result);
+    if (is_flag && (zero.omitted & bit_of_kind(kind)) != 0 && is_blank(cells_[zero.column])) return ask_about_blank_flag(kind, zero.column);
+  }
+  return {};
+}
+
+std::string TableReader::ask_about_blank_flag(Kind kind, std::size_t column) const {
+  const std::string operation(name_in_rules(kind)), blank = columns_[column].name + ":";
+  std::vector<Reading> readings{{"the outcome is unknown, as after a timeout", {{operation + ".unknown", blank}}},
+                                {"it means false", {{operation + ".no", blank}}}};
+  if ((bit_of_kind(kind) & kYesOrNoKinds) == 0) readings.push_back({"it can be ignored", {{operation + ".ok", blank}}});
+  return "found an empty flag for " + operation + " in the column " + shown(columns_[column].name) + "; expected true or false." +
+         offer(options_, readings);
+}
+
 /// Gives the current row the cells that a log with null would have.
 void TableReader::restore_zero_cells() {
   const std::optional<Kind> kind = kind_of_row();
@@ -165,7 +186,9 @@ void TableReader::restore_zero_cells() {
   cells_.resize(columns_.count());
   for (const ZeroCells& zero : zero_cells_) {
     Cell& text = cells_[zero.column];
-    if ((zero.omitted & bit) != 0 && text.text.empty()) text = {Cell::Type::json, "false"};
+    const bool is_flag = zero.column == columns_.of(Field::success) || zero.column == columns_.of(Field::result);
+    const bool is_omitted = is_flag ? text.type == Cell::Type::missing : text.text.empty();  // an unknown column only raises a doubt
+    if ((zero.omitted & bit) != 0 && is_omitted) text = {Cell::Type::json, "false"};
     if ((zero.unused & bit) != 0) text = {};
   }
 }

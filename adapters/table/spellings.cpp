@@ -11,6 +11,7 @@
 #include "adapters/table/cells.hpp"
 #include "base/json/strict_json.hpp"
 #include "base/text/digits.hpp"
+#include "base/text/look_alike.hpp"
 
 namespace clio::table {
 namespace {
@@ -58,6 +59,7 @@ std::optional<std::string> usual_spelling(const Cell& cell, Spellings::Group gro
   const bool name = group != Spellings::Group::values;  // a name is an integer or a string
   if (cell.type != Cell::Type::bare || spelling_of(cell).empty() || (!name && cell.text == kNullSpelling)) return std::nullopt;
   if (!name && is_blank(cell)) return std::string(kNullSpelling);
+  if (const std::optional<std::string_view> bytes = in_python_bytes(cell.text)) return std::string(*bytes);
   std::string usual(cell.text);
   if (!usual.empty()) usual = (usual.front() == '"' ? without_quotes(cell, name) : number_spelled(cell.text, name)).value_or(usual);
   return usual == spelling_of(cell) ? std::nullopt : std::optional(std::move(usual));

@@ -130,13 +130,12 @@ std::string Statements::end(Boundary boundary, const Operation& statement, std::
   for (Operation& row : transaction->rows) {             // a commit's version is that of its writes
     if (!row.has_version() && row.kind != Kind::read && row.kind != Kind::scan && row.success) row.copy_version_of(statement);
   }
-  has_commits_ = has_commits_ || commits;
   transaction->tried_to_commit = commits;
   transaction->end = commits ? statement.status : Status::fail;
   return extend(*transaction, statement);
 }
 
-void Statements::finish(HistoryBuilder& builder) {
+void Statements::finish(HistoryBuilder& builder, Commits commits) {
   std::string without_end;  // where the first one stands
   bool lacks_commits = false;
   std::size_t reads_left_out = 0;
@@ -146,7 +145,7 @@ void Statements::finish(HistoryBuilder& builder) {
     if (transaction.is_plain || rows.empty()) continue;
 
     const auto has_first_status = [&](const Operation& row) { return row.status == rows.front().status; };
-    const bool rows_tell = !has_commits_ && !transaction.has_begin && std::all_of(rows.begin(), rows.end(), has_first_status);
+    const bool rows_tell = commits != Commits::logged && !transaction.has_begin && std::all_of(rows.begin(), rows.end(), has_first_status);
     const Status status = transaction.end.value_or(rows_tell ? rows.front().status : Status::unknown);
     if (!transaction.end && !rows_tell && without_end.empty()) without_end = in_line(rows.front());
     if (!transaction.end && status == Status::ok && rows.front().call != rows.back().call) lacks_commits = true;
@@ -175,12 +174,8 @@ void Statements::finish(HistoryBuilder& builder) {
     add_note(builder.header(), {"reads-left-out", std::to_string(reads_left_out) + (reads_left_out == 1 ? " read is" : " reads are") +
                                                       " not checked, because the transaction rolled back or may not have committed"});
   }
-  if (lacks_commits) {
-    add_note(builder.header(),
-             {"no-commits",
-              "there are no commit rows, so each transaction ends with its last statement; if a transaction really committed later, "
-              "real-time verdicts may be wrong",
-              "there are no commit rows, so each transaction ends with its last statement"});
+  if (lacks_commits && commits != Commits::included) {
+    add_note(builder.header(), {"no-commits", "there are no commit rows, so the times at which the transactions committed are unknown"});
   }
   transactions_.clear();
 }

@@ -37,8 +37,10 @@ class Statements {
   /// read that has no transaction name and is directly followed, in its process, by a transaction without a begin row. Returns 0 if there
   /// is no such read, or if any transaction without a begin row starts with a read, which shows that reads do get names.
   [[nodiscard]] std::size_t read_before_late_name() const;
+  /// What the whole log says about commits. `included` means that each transaction's last statement includes the commit.
+  enum class Commits : std::uint8_t { logged, included, unknown };
   /// Adds all transactions to `builder` in the order in which they began, and records any assumptions as notes in the header.
-  void finish(HistoryBuilder& builder);
+  void finish(HistoryBuilder& builder, Commits commits);
 
  private:
   struct Transaction {
@@ -59,7 +61,6 @@ class Statements {
   std::vector<Transaction> transactions_;
   std::map<ProcessId, std::size_t> last_;  ///< the index of each process's last transaction
   std::set<std::pair<ProcessId, std::string>> names_;
-  bool has_commits_ = false;
   std::string repeated_commit_;  ///< the location of the first repeated commit
 };
 

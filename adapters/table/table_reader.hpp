@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -17,6 +18,7 @@
 #include "adapters/table/cells.hpp"
 #include "adapters/table/columns.hpp"
 #include "adapters/table/doubts.hpp"
+#include "adapters/table/joined_rows.hpp"
 #include "adapters/table/saved_rows.hpp"
 #include "adapters/table/skipped_lines.hpp"
 #include "adapters/table/spellings.hpp"
@@ -100,6 +102,8 @@ class TableReader {
   };
 
   // Before the rows.
+  void look_at_joined_rows();
+  void restart_with_joined_rows();
   std::string prepare();
   [[nodiscard]] bool may_be_events() const;
   [[nodiscard]] std::vector<std::pair<std::string, std::string>> events_in_operations() const;
@@ -132,6 +136,8 @@ class TableReader {
   ZeroSurvey survey_zero_values(std::string_view zero);
   void find_zero_cells(const ZeroSurvey& survey);
   void restore_zero_cells();
+  [[nodiscard]] std::string look_for_blank_flag(Kind kind) const;
+  [[nodiscard]] std::string ask_about_blank_flag(Kind kind, std::size_t column) const;
   std::optional<Kind> kind_of_row();
   [[nodiscard]] std::optional<bool> has_found(const Cell& answer) const;
 
@@ -207,6 +213,7 @@ class TableReader {
   std::string read_saved_row(const SavedRow& saved, Operation& row);
 
   // After the rows.
+  [[nodiscard]] Statements::Commits commits();
   void add_events();
   void settle_object();
   void look_at_answers();
@@ -257,7 +264,9 @@ class TableReader {
   Times times_;
   HistoryBuilder builder_;
   std::vector<Cell> cells_;
-  std::size_t line_ = 0;  ///< of the row that next_row() read
+  std::vector<std::vector<Cell>> joined_rows_;
+  std::span<const std::vector<Cell>> next_joined_row_;  ///< the part of them that next_row() has yet to return
+  std::size_t line_ = 0;                                ///< of the row that next_row() read
   std::vector<InputError> errors_;
   Memo<Kind> kinds_known_;
   Memo<Outcome> outcomes_, statuses_;
@@ -315,7 +324,7 @@ class TableReader {
     bool if_found;
   };
   std::optional<Presence> presence_;
-  /// The kinds of operation (a bit for each Kind) for which an empty cell in the column means false, and for which the column means
+  /// The kinds of operation (a bit for each Kind) for which an omitted field means false, and for which the column means
   /// nothing.
   struct ZeroCells {
     std::size_t column = 0;

@@ -23,4 +23,9 @@ std::string look_of(std::string_view text) {
   return std::string(without_blanks(look));
 }
 
+std::optional<std::string_view> in_python_bytes(std::string_view text) {
+  if (text.size() <= 3 || !text.starts_with("b'") || !text.ends_with('\'')) return std::nullopt;
+  return text.substr(2, text.size() - 3);
+}
+
 }  // namespace clio

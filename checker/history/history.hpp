@@ -119,6 +119,15 @@ struct VersionTexts {
   friend bool operator==(const VersionTexts& a, const VersionTexts& b) { return a.texts && b.texts ? *a.texts == *b.texts : a.texts == b.texts; }
 };
 
+/// The times that a reader has shifted, to keep events with equal times in order.
+struct ShiftedTimes {
+  /// Each shifted time in ascending order, with the file's time. That is kNever if several of the file's times became this one.
+  using Pairs = std::vector<std::pair<Time, Time>>;
+  std::shared_ptr<const Pairs> pairs;  ///< null if there are none; the parts of a history share them
+
+  friend bool operator==(const ShiftedTimes& a, const ShiftedTimes& b) { return a.pairs && b.pairs ? *a.pairs == *b.pairs : a.pairs == b.pairs; }
+};
+
 /// What a history's file says about itself.
 struct Header {
   std::string name;
@@ -144,6 +153,7 @@ struct Header {
   bool version_order = false;                              ///< the versions order the updates of each key, and name the source of each read (docs/semantics.md)
   VersionTexts version_texts = {};
   std::optional<InputError> lost_version = std::nullopt;   ///< why the reader could not use some version of the file; no format holds it
+  ShiftedTimes shifted_times = {};                         ///< no format holds them
 
   friend bool operator==(const Header&, const Header&) = default;
 };

@@ -305,27 +305,6 @@ TEST(JepsenLocks, MayBeCalledByTheirNames) {
   EXPECT_EQ(second(":b", ":c"), Answer::violated) << "each process gives its own: that is who it is";
 }
 
-TEST(JepsenLocks, WhatNoModelLooksAtIsNoted) {
-  const auto note = [](const char* first, const char* second, int process) {
-    const History h = edn_of({{0, "invoke", "acquire", "nil"},
-                              {0, "ok", "acquire", first},
-                              {0, "invoke", "release", "nil"},
-                              {0, "ok", "release", "nil"},
-                              {process, "invoke", "acquire", "nil"},
-                              {process, "ok", "acquire", second}});
-    return h.header().notes.empty() ? std::string() : h.header().notes.front().text;
-  };
-  EXPECT_NE(note("2", "1", 1).find("returned 1 (line 6) after an earlier acquire returned 2 (line 2)"), std::string::npos);
-  EXPECT_NE(note("{:client \"a\", :fence 2}", "{:client \"b\", :fence 2}", 1).find("fencing tokens"), std::string::npos);
-  EXPECT_EQ(note("2", "2", 0), "") << "a reentrant lock's";
-  EXPECT_EQ(note("{:fence 2}", "{:fence 3}", 1), "");
-  EXPECT_EQ(note("true", "true", 1), "");
-  const History twice =
-      edn_of({{0, "invoke", "acquire", "nil"}, {0, "ok", "acquire", "nil"}, {0, "invoke", "acquire", "nil"}, {0, "ok", "acquire", "nil"}});
-  ASSERT_EQ(twice.header().notes.size(), 1u);
-  EXPECT_NE(twice.header().notes.front().text.find("reentrant"), std::string::npos);
-}
-
 TEST(JepsenDrain, SaysWhatCameOutNowhere) {
   const History h = edn_of({{0, "invoke", "enqueue", "1"},
                             {0, "ok", "enqueue", "1"},

@@ -26,4 +26,7 @@ namespace clio {
 
 using table::object_shown_by;
 
+/// Returns the table as a spreadsheet would save it with tabs, or the text itself if it is not a table with another separator.
+[[nodiscard]] std::string with_tabs(std::string_view text);
+
 }  // namespace clio

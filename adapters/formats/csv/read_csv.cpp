@@ -390,6 +390,17 @@ bool recognises_csv(std::string_view beginning) {
   return find_names(rows, names).complete || !restored(rows, names).empty();
 }
 
+std::string with_tabs(std::string_view text) {
+  const char separator = find_names(text, Names({})).separator;
+  if (text.find('\t') != std::string_view::npos || !is_table(text.substr(0, kBeginningBytes))) return std::string(text);
+  Rows rows(text, separator);
+  std::string tabbed;
+  for (std::vector<RowCell> cells; rows.next(cells); tabbed.back() = '\n') {
+    for (const RowCell& cell : cells) tabbed.append(cell.text).push_back('\t');
+  }
+  return rows.fault().empty() ? tabbed : std::string(text);
+}
+
 bool is_table(std::string_view beginning) {
   constexpr std::size_t kRowsMax = 5, kCellsMin = 3;
   return std::any_of(kSeparators.begin(), kSeparators.end(), [&](char separator) {

@@ -213,10 +213,7 @@ bool HistoryReader::prepare() {
   learns_ = form_.versioned || (form_.object == Object::register_ && !form_.transactional && std::any_of(log_.operations.begin(), log_.operations.end(), is_open));
   builder_.set_timed(log_.called);
   jepsen::expand_drains(log_, text_, lexer_);
-  if (form_.object == Object::mutex) {
-    jepsen::follow_locks(log_);
-    jepsen::note_tokens_and_reentry(log_, text_, lexer_);
-  }
+  if (form_.object == Object::mutex) jepsen::follow_locks(log_);
   jepsen::settle_times(log_, lexer_.syntax(), header);
   jepsen::mark_closing_reads(log_, form_, text_, lexer_, header);
   return true;

@@ -10,8 +10,4 @@ namespace clio::jepsen {
 /// process p >= n starts after process p - n has crashed. Does nothing if no such n is found. Cost: linear.
 void follow_locks(Log& log);
 
-/// Adds a note to the log if a fencing token is not greater than an earlier token. No consistency model would detect that problem. Also
-/// adds a note if a process acquires a lock that it already holds, which only a reentrant lock allows. Cost: O(n log n).
-void note_tokens_and_reentry(Log& log, std::string_view text, edn::Lexer& lexer);
-
 }  // namespace clio::jepsen

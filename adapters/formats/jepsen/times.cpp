@@ -68,13 +68,11 @@ void sort_by_time(std::vector<Moment>& moments) {
 }
 
 /// False where the times would grow beyond what a time holds.
-bool give(Log& log, const std::vector<Moment>& moments, bool order_alone, Time& moved) {
-  events::OrderedTimes times;
+bool give(Log& log, const std::vector<Moment>& moments, bool order_alone, events::OrderedTimes& times) {
+  times = {};
   for (const Moment& moment : moments) {
     Recorded& recorded = log.operations[moment.operation];
-    const Time given = order_alone ? 0 : moment.time, next = times.next(given, moment.answer);
-    (moment.answer ? recorded.response : recorded.call) = next;
-    moved = std::max(moved, next - given);
+    (moment.answer ? recorded.response : recorded.call) = times.next(order_alone ? 0 : moment.time, moment.answer);
   }
   return !times.exhausted();
 }
@@ -125,7 +123,7 @@ bool counts_nanoseconds(const Log& log, Time operation_min = 50'000) {
 
 }  // namespace
 
-std::string hand_out_times(Log& log, const std::string& field, Time& moved) {
+std::string hand_out_times(Log& log, const std::string& field, events::OrderedTimes& moved) {
   std::string why = why_positions(log, field);
   const std::size_t missing = place_missing_calls(log);
   if (missing != 0) {
@@ -161,7 +159,7 @@ void settle_times(Log& log, edn::Syntax syntax, Header& header) {
   const auto field = [&](std::string_view name) {
     return syntax == edn::Syntax::edn ? ":" + std::string(name) : Value(std::string(name)).to_json();
   };
-  Time moved = 0;
+  events::OrderedTimes moved;
   if (log.called) {
     header.order_for_times = hand_out_times(log, field("time"), moved);
     if (header.order_for_times.empty() && log.time_unit) header.time_unit = *log.time_unit;
@@ -181,8 +179,9 @@ void settle_times(Log& log, edn::Syntax syntax, Header& header) {
                                                : header.order_for_times.empty() ? Times::clock
                                                                                 : Times::positions);
   header.notes = std::move(log.notes);
+  if (header.order_for_times.empty()) keep_shifts(moved, header);
   // The elements of a drain take one step each. Without a unit, nothing tells whether that is long.
-  if (header.order_for_times.empty() && (header.time_unit.exponent || !log.drained)) note_moved_times(moved, header);
+  if (header.order_for_times.empty() && (header.time_unit.exponent || !log.drained)) note_moved_times(moved.furthest(), header);
 }
 
 Status status_of(const Recorded& recorded, Dialect dialect) {

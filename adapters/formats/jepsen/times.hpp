@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "adapters/events/pairing.hpp"
 #include "adapters/format.hpp"
 #include "adapters/formats/jepsen/dialect.hpp"
 #include "adapters/formats/jepsen/log.hpp"
@@ -10,13 +11,13 @@ namespace clio::jepsen {
 
 /// Assigns call and response times that preserve the order of the events: by :time, and then by position in the file. Most events keep
 /// their :time. But if a response and the next invocation have the same time, a History would treat them as concurrent. The invocation is
-/// then moved later, which may push later events forward too. `moved` is raised to the largest shift.
+/// then moved later, which may push later events forward too. `moved` receives the shifts.
 ///
 /// If some :time is missing or -1, or all are equal, the events' positions in the file are used as times instead. Returns the reason for
 /// this fallback (for Header::order_for_times), or an empty string if :time was usable. `field` is the name of the time field, for use in
 /// that reason.
 /// Precondition: the file has invocations (log.called).
-[[nodiscard]] std::string hand_out_times(Log& log, const std::string& field, Time& moved);
+[[nodiscard]] std::string hand_out_times(Log& log, const std::string& field, events::OrderedTimes& moved);
 
 /// Checks Clio's assumption that the file's times are nanoseconds, if an option has a duration such as 500ms. If the times were really
 /// microseconds, 500ms would act like 500s. Call this before settle_times().

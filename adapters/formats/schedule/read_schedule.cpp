@@ -252,7 +252,7 @@ class ScheduleReader {
       if (has_commits && !step.ends()) row.status = Status::unknown;
       (void)statements.add(step.does == Step::Does::abort ? Boundary::rollback : Boundary::commit, row, name);
     }
-    statements.finish(builder_);
+    statements.finish(builder_, table::Statements::Commits::logged);
     note_missing_ends(has_commits);
     auto by_operation = std::make_shared<std::vector<std::uint32_t>>();
     for (const std::vector<std::uint32_t>& some : places) by_operation->insert(by_operation->end(), some.begin(), some.end());

@@ -1,5 +1,5 @@
-// Several files as one history. Each is read by itself, so whatever a reader decides for a whole file has to agree between them: the
-// object, the initial values, the types of keys and values, and the scale of times.
+// Several files as one history. Tables share their rules (table::JoinedRows). Whatever else a reader decides for a whole file has to agree:
+// the object, the initial values, the types of keys and values, and the scale of times.
 //
 // Tested by tests/apps/cli/join_test.cpp.
 #include "src/analysis/judgement/joined_files.hpp"
@@ -14,10 +14,13 @@
 #include <stdexcept>
 #include <utility>
 
+#include "adapters/formats/json/json.hpp"
 #include "adapters/formats/native/call_line.hpp"
 #include "adapters/load/asked_durations.hpp"
+#include "adapters/load/rounded_numbers.hpp"
 #include "adapters/load/weighing.hpp"
 #include "adapters/table/doubts.hpp"
+#include "adapters/table/joined_rows.hpp"
 #include "adapters/versions/version_text.hpp"
 #include "base/files/input_text.hpp"
 #include "base/text/shell_word.hpp"
@@ -154,6 +157,19 @@ void require_same_spellings(const std::vector<JoinedFile>& files) {
   }
 }
 
+void require_exact_numbers(const std::vector<JoinedFile>& files, const History& joined_history, const ReadOptions& reading) {
+  std::vector<InputText> inputs;
+  for (const JoinedFile& file : files) {
+    std::error_code unknown;
+    if (!std::filesystem::is_regular_file(file.path, unknown) || file.format->id == "columnar") continue;
+    if (Result<InputText, InputError> input = InputText::file(file.path)) inputs.push_back(std::move(*input));
+  }
+  std::vector<std::string_view> texts;
+  texts.reserve(inputs.size());
+  for (const InputText& input : inputs) texts.push_back(input.text());
+  if (const std::optional<InputError> error = numbers_rounded_alike(texts, joined_history, reading)) throw CannotJoin(error->message);
+}
+
 /// Sets the factor of each file.
 void find_common_scale(std::vector<JoinedFile>& files) {
   int finest = 0;
@@ -266,7 +282,8 @@ class Joiner {
         builder.header().lost_version = InputError{0, file.path + ":" + std::to_string(lost->line) + ": " + lost->message};
       if (timed_) builder.header().clock_uncertainty = std::max(builder.header().clock_uncertainty, file.scaled(header.clock_uncertainty));
       for (const Warning& note : header.notes) {
-        warnings_.push_back({note.code, file.path + ": " + note.text, note.brief.empty() ? "" : file.path + ": " + note.brief});
+        if (note.code == "one-client") continue;
+        add_note(builder.header(), {note.code, file.path + ": " + note.text, note.brief.empty() ? "" : file.path + ": " + note.brief});
       }
       if (!header.cut_off.empty()) warnings_.push_back({"cut-off", file.path + ": " + header.cut_off});
       for (Annotation annotation : timed_ ? header.annotations : std::vector<Annotation>()) {
@@ -285,6 +302,7 @@ class Joiner {
     }
     built = with_asked_durations(*std::move(built), nullptr, reading);
     if (!built) throw CannotJoin(built.error().front().message);
+    require_exact_numbers(files_, *built, reading);
     return std::move(built).value();
   }
 
@@ -388,13 +406,15 @@ class JoinedReader {
   JoinedReader(const std::vector<std::string>& paths, const Format* format, const JoinOptions& options, const Question& question)
       : paths_(paths), format_(format), options_(options), question_(question) {}
 
-  LoadedOrErrors read(const ReadOptions& reading) {
+  LoadedOrErrors read(const ReadOptions& reading) try {
     const bool is_first = !first_;
     if (is_first) first_ = reading.columns;
+    if (is_first) sample_tables(reading);
     std::vector<JoinedFile> files;
     std::set<std::filesystem::path> seen;
     ReadOptions of_file = reading;  // durations are applied to the joined history: a key's last write may be in any file
     of_file.version_order = false;
+    of_file.joined_rows = &joined_rows_;
     of_file.staleness = of_file.settled_after = std::nullopt;
     for (const std::string& path : paths_) {
       std::error_code error;
@@ -403,8 +423,10 @@ class JoinedReader {
       if (const auto real = std::filesystem::canonical(path, error); !error && !seen.insert(real).second)
         throw CannotJoin(path + " is listed twice; expected each file once");
       of_file.columns = doubtful_.contains(path) ? reading.columns : *first_;
+      if (of_file.columns.contains("commits") && of_file.columns.at("commits") == "later")
+        of_file.columns.erase("commits");  // like durations
       const std::size_t doubts = reading.doubts->size();
-      LoadedOrErrors loaded = load(path, format_, of_file);
+      LoadedOrErrors loaded = load(path, tables_.contains(path) ? tables_.at(path) : format_, of_file);
       if (reading.doubts->size() != doubts) doubtful_.insert(path);
       if (!loaded && is_first) unreadable = path;
       if (!loaded) return loaded;
@@ -415,7 +437,8 @@ class JoinedReader {
     }
     if (files.empty()) throw CannotJoin("none of the files contains an operation");
     use_one_script(files, reading.object);
-    if (!is_first) return Loaded{.history = Joiner(std::move(files), options_, question_).history(reading), .format = format_};
+    const Format* const format = files.front().format;
+    if (!is_first) return Loaded{.history = Joiner(std::move(files), options_, question_).history(reading), .format = format};
     std::string read_as = files.front().read_as;
     if (std::any_of(files.begin(), files.end(), [&](const JoinedFile& file) { return file.read_as != read_as; })) {
       read_as.clear();
@@ -423,7 +446,9 @@ class JoinedReader {
         if (!file.read_as.empty()) notes.push_back({"read-as", file.path + " was read as --columns " + shell_quoted(file.read_as)});
       }
     }
-    return Loaded{.history = joiner.emplace(std::move(files), options_, question_).history(reading), .format = format_, .read_as = read_as};
+    return Loaded{.history = joiner.emplace(std::move(files), options_, question_).history(reading), .format = format, .read_as = read_as};
+  } catch (const CannotJoin& reason) {
+    return Unexpected(std::vector{InputError{.message = std::string("cannot be joined: ") + reason.what()}});
   }
 
   // Of the first reading.
@@ -432,12 +457,38 @@ class JoinedReader {
   std::string unreadable;  ///< a path
 
  private:
+  /// A log without a header may have only the native format's fields because it omits the others. Beside other JSON, it is a table too.
+  void sample_tables(ReadOptions reading) {
+    reading.joined_rows = &joined_rows_;
+    const Format* const json = format_named("json");
+    std::vector<std::string> like_native;
+    bool has_json = false;
+    for (const std::string& path : paths_) {
+      std::error_code unknown;
+      if (!std::filesystem::is_regular_file(path, unknown)) continue;  // a pipe can be read only once
+      const Result<InputText, InputError> input = InputText::file(path);
+      if (!input) continue;
+      const std::string_view beginning = input->text().substr(0, kBeginningBytes);
+      const Format* format = format_ != nullptr ? format_ : recognise(path, beginning);
+      if (format_ == nullptr && format != nullptr && format->id == "native" && beginning.find("\"clio\"") == std::string_view::npos) {
+        like_native.push_back(path);
+        if (!reading.columns.empty() || names_in_json(input->text()) == JsonNames::operations) has_json = true;
+      }
+      has_json = has_json || format == json;
+      if (format == nullptr || format == json || format->id == "csv") (void)load(path, format_, reading);
+    }
+    for (const std::string& path : has_json ? like_native : std::vector<std::string>()) (void)load(path, tables_[path] = json, reading);
+    joined_rows_.finish();
+  }
+
   const std::vector<std::string>& paths_;
   const Format* format_;
   const JoinOptions& options_;
   const Question& question_;
   std::optional<std::map<std::string, std::string>> first_;  ///< the user's mapping
   std::set<std::string> doubtful_;                           ///< the paths with unknown words; others may take no mapping
+  table::JoinedRows joined_rows_;
+  std::map<std::string, const Format*> tables_;  ///< the paths that are read as tables, although they look like the native format
 };
 
 }  // namespace
@@ -446,28 +497,23 @@ Judgement judge_joined(const std::vector<std::string>& paths, const Format* form
                        const Question& question, FilePlaces* places) {
   constexpr std::size_t kPathsNamed = 4;
   const std::string name = paths.size() <= kPathsNamed ? joined(paths, " + ") : paths.front() + " + " + counted(paths.size() - 1, "file");
-  const auto refused = [](const std::string& path, InputError error) { return Judgement{.path = path, .error = std::move(error)}; };
-  try {
-    JoinedReader reader(paths, format, options, question);
-    ReadOptions weighed = reading;
-    if (weighed.asked) weighed.asked->explains = false;  // the places are those of the first reading
-    LoadedOrErrors loaded = read_and_weigh(weighed, [&](const ReadOptions& with) { return reader.read(with); });
-    if (!loaded) return refused(reader.unreadable.empty() ? name : reader.unreadable, loaded.error().front());
-    Joiner& joiner = *reader.joiner;
-    Judgement judgement = judge(name, std::move(loaded), question);
-    judgement.warnings.insert(judgement.warnings.end(), reader.notes.begin(), reader.notes.end());
-    judgement.warnings.insert(judgement.warnings.end(), joiner.warnings().begin(), joiner.warnings().end());
-    for (Verdict& verdict : judgement.verdicts) {
-      if (!verdict.counterexample || verdict.counterexample->explanation.empty()) continue;
-      std::vector<std::string> steps = proof_steps(judgement.history(), *verdict.counterexample);
-      steps.push_back(joiner.places(judgement, verdict.counterexample->operations));
-      verdict.counterexample->proof = joined(steps, "\n");
-    }
-    if (places != nullptr) *places = std::move(joiner).all_places();
-    return judgement;
-  } catch (const CannotJoin& reason) {
-    return refused(name, {.line = 0, .message = std::string("cannot be joined: ") + reason.what()});
+  JoinedReader reader(paths, format, options, question);
+  ReadOptions weighed = reading;
+  if (weighed.asked) weighed.asked->explains = false;  // the places are those of the first reading
+  LoadedOrErrors loaded = read_and_weigh(weighed, [&](const ReadOptions& with) { return reader.read(with); });
+  if (!loaded) return {.path = reader.unreadable.empty() ? name : reader.unreadable, .error = loaded.error().front()};
+  Joiner& joiner = *reader.joiner;
+  Judgement judgement = judge(name, std::move(loaded), question);
+  judgement.warnings.insert(judgement.warnings.end(), reader.notes.begin(), reader.notes.end());
+  judgement.warnings.insert(judgement.warnings.end(), joiner.warnings().begin(), joiner.warnings().end());
+  for (Verdict& verdict : judgement.verdicts) {
+    if (!verdict.counterexample || verdict.counterexample->explanation.empty()) continue;
+    std::vector<std::string> steps = proof_steps(judgement.history(), *verdict.counterexample);
+    steps.push_back(joiner.places(judgement, verdict.counterexample->operations));
+    verdict.counterexample->proof = joined(steps, "\n");
   }
+  if (places != nullptr) *places = std::move(joiner).all_places();
+  return judgement;
 }
 
 }  // namespace clio

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <format>
 #include <string>
 #include <vector>
 
@@ -52,6 +53,47 @@ TEST_F(JoinedLogs, WeighUnknownWordsTogether) {
   EXPECT_EQ(join("linearizable", ann, bob), 2) << said_;
   EXPECT_TRUE(said("ok=ErrAbsent")) << said_;
   EXPECT_EQ(join("linearizable", ann, bob, {"--columns", "ok=ErrAbsent"}), 1) << said_;
+}
+
+TEST_F(JoinedLogs, FollowTheRulesOfTheirConcatenation) {
+  struct Case {
+    std::vector<std::string> ann, bob;  // the fields that vary; bob's operations come later
+    int status;
+  };
+  const std::vector<Case> cases{
+      {{R"("write","value":0)", R"("read","value":0,"found":true)"}, {R"("read","value":0)"}, 1},
+      {{R"("write","value":5)", R"("read","value":5,"exists":true)", R"("delete")"}, {R"("read","value":0)"}, 0},
+      {{R"("add","value":1)", R"("add","value":-1)"}, {R"("read","value":0)"}, 0},
+      {{R"("write","value":1)", R"("cas","expected":1,"value":2,"swapped":true)"}, {R"("cas","expected":7,"value":8)"}, 0},
+      {{R"("read","value":"")", R"("write","value":"a")", R"("delete")"}, {R"("write","value":"")", R"("read","value":"")"}, 0}};
+  for (const char* process : {"client", "process"}) {  // with the second name, a file without a flag looks like the native format
+    for (const Case& one : cases) {
+      int time = 1000;
+      const auto lines = [&](const std::string& name, const std::vector<std::string>& operations) {
+        std::string text;
+        for (const std::string& fields : operations) {
+          time += 10;
+          text += std::format(R"({{"{}":"{}","key":"k","op":{},"call":{},"return":{}}})", process, name, fields, time, time + 5) + "\n";
+        }
+        return text;
+      };
+      const std::string ann = lines("ann", one.ann), bob = lines("bob", one.bob);
+      const int status = check({"-m", "linearizable", folder_.write("all.jsonl", ann + bob)});
+      EXPECT_TRUE(status == one.status || process == std::string("process")) << ann << bob << said_;
+      EXPECT_EQ(join("linearizable", folder_.write("a.jsonl", ann), folder_.write("b.jsonl", bob)), status) << ann << bob << said_;
+    }
+  }
+}
+
+TEST_F(JoinedLogs, RaiseTheQuestionsOfOneFile) {
+  const std::string names = "session,txn,op,key,value,start,end\n";
+  const std::string ann = folder_.write("ann.csv", names + "ann,1,write,x,1,1000,1002\nann,1,write,y,1,1003,1005\n");
+  const std::string bob = folder_.write("bob.csv", names + "bob,2,read,x,,1007,1008\nbob,2,read,y,,1009,1010\n");
+  EXPECT_EQ(join("strict-serializable", ann, bob), 2) << said_;
+  EXPECT_EQ(join("strict-serializable", ann, bob, {"--columns", "commits=later"}), 0) << said_;
+  EXPECT_EQ(join("strict-serializable", ann, bob, {"--columns", "commits=included"}), 1) << said_;
+  const std::string writer = folder_.write("w.jsonl", R"({"process":0,"op":"write","key":"k","value":0.30000000000000001})");
+  EXPECT_EQ(join("sequential", writer, folder_.write("r.jsonl", R"({"process":1,"op":"read","key":"k","value":0.3})")), 2) << said_;
 }
 
 TEST_F(JoinedLogs, KeepTheirAnnotations) {
