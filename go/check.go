@@ -19,6 +19,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"time"
 )
@@ -47,6 +48,12 @@ type File string
 func (f File) prepare(string) (*input, error) {
 	if _, err := os.Stat(string(f)); err != nil {
 		return nil, err
+	}
+	for _, own := range []string{"/dev/stdin", "/dev/fd/", "/proc/self/fd/"} { // a worker has descriptors of its own
+		if strings.HasPrefix(filepath.Clean(string(f)), own) {
+			lines, err := os.ReadFile(string(f))
+			return &input{path: standardInput, lines: lines}, err
+		}
 	}
 	if f == standardInput {
 		f = "./" + f

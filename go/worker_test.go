@@ -1,6 +1,7 @@
 package clio_test
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -22,6 +23,20 @@ func checkBothAnswers(t *testing.T) {
 				t.Error(expected, verdict, err)
 			}
 		}
+	}
+}
+
+func TestADescriptorIsTheCallersOwn(t *testing.T) {
+	readable, writable, err := os.Pipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer readable.Close()
+	writable.WriteString("P1: W(x)1\nP2:        R(x)0\n")
+	writable.Close()
+	path := fmt.Sprintf("/dev/fd/%d", readable.Fd())
+	if verdict, err := clio.Check(clio.File(path), "linearizable"); err != nil || verdict.Answer != clio.Violated {
+		t.Error(verdict, err)
 	}
 }
 

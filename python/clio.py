@@ -523,31 +523,35 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
 def anomalies(history: History, models: Union[str, List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
               format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
               staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False,
-              trace: Union[str, "os.PathLike[str]", None] = None) -> List[Dict[str, Any]]:
+              allow_untested: bool = False, trace: Union[str, "os.PathLike[str]", None] = None) -> List[Dict[str, Any]]:
     """Returns one row for each anomalous read and violated model, as `clio check --anomalies` does. The arguments are those of check().
 
-        frame = pandas.DataFrame(clio.anomalies("history.rec", "linearizable"))
-        frame.groupby(["node", "cause"]).size()
+        rows = clio.anomalies("history.rec", "linearizable")
+        collections.Counter((row["node"], row["cause"]) for row in rows)
+        pandas.DataFrame(rows, dtype=object)  # without dtype, a column with a null turns large integers into rounded floats
 
     trace -- a trace of the included store, as evidence for the causes; by default, Clio looks for one beside the history
 
     Requires the program `clio`. If a limit has stopped the list of a model, `exact` is False in its rows. Raises Error if that leaves no row
-    for a violated model, or if a model that you named is undecided: an empty list would look like a pass.
+    for a violated model, if a model that you named is undecided, or if the history tests nothing: an empty list would look like a pass.
     """
     names = _model_names(models, timeout, memory)
     source = _source(history, format, None if object is None else os.fsdecode(object))
-    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order)
+    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order, allow_untested=allow_untested)
     with tempfile.TemporaryDirectory() as folder:
         path = os.path.join(folder, "anomalies.jsonl")
         judged = _judged_by_program(source, ",".join(names), columns, timeout, memory, {"--anomalies": path, "--trace": None if trace is None else os.fsdecode(trace)})
         _raise_error_in(judged, source)
-        for result in judged["results"]:
-            if result["verdict"] == "unknown" and names:
-                raise Error(f"{source.place}{result['model']} is unknown: {result['reason']}")
-            if result["verdict"] == "violated" and result["anomalies"]["count"] == 0:
-                raise Error(f"{source.place}{result['model']} is violated, but a limit was reached before the first anomalous read was found")
-        with open(path, encoding="utf-8") as rows:
-            return [json.loads(row) for row in rows]
+        rows: List[Dict[str, Any]] = []
+        with suppress(FileNotFoundError), open(path, encoding="utf-8") as lines:  # a list that was stopped before its first row is not written
+            rows = [json.loads(line) for line in lines]
+    for result in judged["results"]:
+        if result["verdict"] == "unknown" and (names or not rows):
+            reason = result["reason"].replace("--allow-untested", "allow_untested=True")
+            raise Error(f"{source.place}{result['model']} is unknown: {reason}")
+        if result["verdict"] == "violated" and all(row["model"] != result["model"] for row in rows):
+            raise Error(f"{source.place}{result['model']} is violated, but a limit was reached before the first anomalous read was found")
+    return rows
 
 
 def _model_names(models: Union[str, List[str], Tuple[str, ...], None], *limits: Optional[float]) -> List[str]:
@@ -603,6 +607,12 @@ def _source(history: History, format: Optional[str], object: Optional[str] = Non
         path = os.fsencode(history)
         if not path or b"\0" in path:
             raise Error(f"{history!r} is not a valid path")
+        if os.path.abspath(path).startswith((b"/dev/stdin", b"/dev/fd/", b"/proc/self/fd/")):  # a worker has descriptors of its own
+            try:
+                with open(path, "rb") as file:
+                    return _Source(None, file.read(), format, object)
+            except OSError as error:
+                raise Error(f"{os.fsdecode(path)}: {error.strerror}") from error
         return _Source(b"./" + path if path.startswith(b"-") else path, b"", format, object)  # "-" is standard input, and a dash begins an option
     return _Source(None, _json_lines(list(history)).encode(), format or "native", object)
 

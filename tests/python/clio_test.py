@@ -450,6 +450,20 @@ class JudgingTest(ClioTest):
         with self.assertRaisesRegex(clio.Error, "linearizable is unknown: the history has no times"):
             clio.anomalies([{"process": 0, "op": "read", "key": "x", "value": None}], "linearizable")
 
+    def test_a_history_without_reads_has_no_list_of_anomalies(self):
+        writes = [{"process": 0, "op": "write", "key": "x", "value": 1, "call": 0, "return": 1}]
+        for models in (None, "linearizable"):
+            with self.assertRaisesRegex(clio.Error, "allow_untested=True"):
+                clio.anomalies(writes, models)
+            self.assertEqual(clio.anomalies(writes, models, allow_untested=True), [])
+
+    def test_a_descriptor_is_the_callers_own(self):
+        readable, writable = os.pipe()
+        os.write(writable, b"P1: W(x)1\nP2:        R(x)0\n")
+        os.close(writable)
+        self.addCleanup(os.close, readable)
+        self.assertEqual(len(clio.anomalies(f"/dev/fd/{readable}", "linearizable")), 1)
+
     def test_an_answer_that_a_limit_left_unknown_has_advice(self):
         repeated = [{"process": i % 3, "op": "read" if i % 2 else "write", "key": "x", "value": 1} for i in range(600)]
         verdict = clio.check(repeated, "causal", timeout=1e-9)

@@ -25,6 +25,7 @@
 
 #include "base/files/temporary.hpp"
 #include "checker/platform/platform.hpp"
+#include "src/analysis/judgement/judgement.hpp"
 
 namespace clio {
 namespace {
@@ -67,22 +68,35 @@ std::vector<std::string> receive_arguments(std::FILE* requests, std::size_t byte
   return arguments;
 }
 
-/// Replaces the contents of standard input with the next `bytes` of the request.
-void receive_input(std::FILE* requests, std::size_t bytes) {
+/// Replaces the contents of standard input with the next `bytes` of the request. Returns 0, or errno if they could not be stored.
+int receive_input(std::FILE* requests, std::size_t bytes) {
   std::vector<char> block(std::min(bytes, std::size_t{1} << 16));
   lseek(STDIN_FILENO, 0, SEEK_SET);
+  int error = 0;
   for (std::size_t left = bytes; left > 0;) {
     const std::size_t size = std::fread(block.data(), 1, std::min(left, block.size()), requests);
     require_step(size > 0, "cannot read the history");
-    for (std::size_t done = 0; done < size;) {
+    for (std::size_t done = 0; done < size && error == 0;) {
       const ssize_t written = write(STDIN_FILENO, block.data() + done, size - done);
-      require_step(written > 0, "cannot write the history to a temporary file");
+      if (written < 0) error = errno;
       done += static_cast<std::size_t>(written);
     }
     left -= size;
   }
-  require_step(ftruncate(STDIN_FILENO, static_cast<off_t>(bytes)) == 0, "cannot truncate a temporary file");
+  require_step(ftruncate(STDIN_FILENO, error == 0 ? static_cast<off_t>(bytes) : 0) == 0, "cannot truncate a temporary file");
   lseek(STDIN_FILENO, 0, SEEK_SET);
+  return error;
+}
+
+std::string response_with(int status, const std::string& output, const std::string& errors) {
+  return "exit " + std::to_string(status) + " " + std::to_string(output.size()) + " " + std::to_string(errors.size()) + "\n" + output +
+         errors;
+}
+
+/// On a full disk, the worker's own standard error cannot be written either.
+std::string response_to_full_disk(int error) {
+  return response_with(exit_status(ExitStatus::unusable), "",
+                       "clio: cannot write the history to a temporary file: " + std::generic_category().message(error) + "\n");
 }
 
 std::string response_to(const std::vector<std::string>& arguments, const CommandLineRunner& run) {
@@ -90,10 +104,7 @@ std::string response_to(const std::vector<std::string>& arguments, const Command
   std::ostringstream err;
   Console console{.out = out, .err = err};
   const int status = run(arguments, console);
-  const std::string output = out.str();
-  const std::string errors = err.str();
-  return "exit " + std::to_string(status) + " " + std::to_string(output.size()) + " " + std::to_string(errors.size()) + "\n" + output +
-         errors;
+  return response_with(status, out.str(), err.str());
 }
 
 }  // namespace
@@ -108,8 +119,8 @@ void serve_checks(const CommandLineRunner& run) {
     const auto began = std::chrono::steady_clock::now();
     char* rest = nullptr;
     const std::vector<std::string> arguments = receive_arguments(requests, std::strtoull(header.data(), &rest, 10));
-    receive_input(requests, std::strtoull(rest, nullptr, 10));
-    const std::string response = response_to(arguments, run);
+    const int error = receive_input(requests, std::strtoull(rest, nullptr, 10));
+    const std::string response = error == 0 ? response_to(arguments, run) : response_to_full_disk(error);
     require_step(std::fwrite(response.data(), 1, response.size(), responses) == response.size(), "cannot respond");
     require_step(std::fflush(responses) == 0, "cannot respond");
     if (std::chrono::steady_clock::now() - began < kLongCheck) continue;
