@@ -48,14 +48,15 @@ std::chrono::nanoseconds delay_of_speculation(const BaseRelations& relations) {
 /// Adds the time of its own life to a verdict.
 class Stopwatch {
  public:
-  explicit Stopwatch(Verdict& verdict) : verdict_(&verdict) {}
-  ~Stopwatch() { verdict_->spent += std::chrono::duration_cast<std::chrono::nanoseconds>(Budget::Clock::now() - start_); }
+  Stopwatch(Verdict& verdict, const Limits& limits) : verdict_(&verdict), limits_(&limits) {}
+  ~Stopwatch() { verdict_->spent += limits_->now() - start_; }
   Stopwatch(const Stopwatch&) = delete;
   Stopwatch& operator=(const Stopwatch&) = delete;
 
  private:
   Verdict* verdict_;
-  Budget::Clock::time_point start_ = Budget::Clock::now();
+  const Limits* limits_;
+  Budget::Clock::time_point start_ = limits_->now();
 };
 
 class Decisions {
@@ -159,7 +160,7 @@ class Decisions {
   }
 
   [[nodiscard]] Finding attempt(const Model& model, Stage stage, Verdict& charged) {
-    const Stopwatch stopwatch(charged);
+    const Stopwatch stopwatch(charged, options_.limits);
     if (!is_shared(stage)) {
       Budget budget(options_.limits, time_left_after(options_.limits, charged.spent));
       return attempt(model, stage, budget);
@@ -255,7 +256,7 @@ class Decisions {
       if (row_of(*by.model) == nullptr) follows.engine = method_prefix() + follows.engine;
       const bool ordered = follows.answer == Answer::satisfied && model.agreed_by == Agreement::everyone;
       if (ordered && wants_witness(*by.model, model)) {
-        const Stopwatch stopwatch(verdict);
+        const Stopwatch stopwatch(verdict, options_.limits);
         inference.derive_witness(*by.model, finding, model, follows);
       }
       if (follows.answer == Answer::satisfied && follows.witness.empty()) {
@@ -310,7 +311,7 @@ class Decisions {
   /// memory runs out; the verdict is then unknown.
   bool check_evidence(Verdict& verdict, Finding& finding) const try {
     const Limits limits = limits_of_evidence(verdict.spent);
-    const Stopwatch stopwatch(verdict);
+    const Stopwatch stopwatch(verdict, options_.limits);
     const Model& model = *verdict.model;
     if (finding.answer == Answer::satisfied) {
       validate(verdict, finding, limits);
@@ -374,7 +375,7 @@ void decide_by_stages(const BaseRelations& relations, std::vector<Verdict*> verd
   }
   std::stable_sort(verdicts.begin(), verdicts.end(),
                    [](const Verdict* a, const Verdict* b) { return first_rank(*a->model) < first_rank(*b->model); });
-  std::optional<Stopwatch> preparing(std::in_place, *verdicts.front());
+  std::optional<Stopwatch> preparing(std::in_place, *verdicts.front(), options.limits);
   const std::optional<History> built_in = as_built_in(relations.history());
   std::optional<BaseRelations> of_built_in;
   if (built_in) of_built_in.emplace(*built_in);

@@ -68,7 +68,8 @@ Verdict FutureReadCheck::without_future_reads(const Verdict& verdict) {
   Limits limits = options_.limits;
   if (options_.future_reads == FutureReads::told) {
     spare_time_ = std::max<std::chrono::nanoseconds>(spare_time_ + 2 * verdict.spent, std::chrono::milliseconds(100));
-    limits.time = limits.explain_time = std::min(spare_time_, limits.time.value_or(spare_time_));
+    limits = limits.at_most(spare_time_);
+    limits.explain_time = limits.time;
   }
   const Budget::Clock::time_point start = Budget::Clock::now();
   Verdict& found = known_.emplace_back(decide(*verdict.model, limits));

@@ -17,8 +17,27 @@ std::atomic<MemoryGauge> gauge_of_process{nullptr};
 
 void set_memory_gauge(MemoryGauge gauge) { gauge_of_process.store(gauge); }
 
+void Limits::set_timeout(std::chrono::nanoseconds timeout) {
+  time = timeout;
+  explain_time = std::min(explain_time.value_or(timeout), timeout);
+  clock = LimitClock::real;
+}
+
+Limits Limits::at_most(std::chrono::nanoseconds work) const {
+  constexpr std::chrono::nanoseconds kLongest = std::chrono::hours(1'000'000);  // a longer timeout would overflow the deadline
+  Limits shorter = *this;
+  if (time && clock == LimitClock::real) shorter.deadline = std::chrono::steady_clock::now() + std::min(*time, kLongest);
+  shorter.time = std::min(work, time.value_or(work));
+  shorter.clock = LimitClock::work;
+  return shorter;
+}
+
+WorkClock::time_point Limits::now() const {
+  return clock == LimitClock::work ? WorkClock::now() : WorkClock::time_point(std::chrono::steady_clock::now().time_since_epoch());
+}
+
 Budget::Budget(const Limits& limits, std::optional<std::chrono::nanoseconds> time) : limits_(limits), allowed_(time) {
-  const auto now = Clock::now();
+  const auto now = limits_.now();
   const auto longest = std::chrono::duration_cast<std::chrono::nanoseconds>(Clock::time_point::max() - now);
   deadline_ = now + std::chrono::duration_cast<Clock::duration>(std::min(allowed_.value_or(longest), longest));
   if (limits_.gauge == nullptr) limits_.gauge = gauge_of_process.load(std::memory_order_relaxed);
@@ -55,8 +74,8 @@ bool Budget::spent_now() {
   }
   const Clock::rep search_deadline = search_deadline_.load(std::memory_order_relaxed);
   if (!allowed_ && search_deadline == Clock::duration::max().count() && limits_.gauge == nullptr) return false;
-  const Clock::time_point now = Clock::now();
-  if (allowed_ && now >= deadline_) end(State::time);
+  const Clock::time_point now = limits_.now();
+  if (allowed_ && (now >= deadline_ || limits_.is_past_deadline())) end(State::time);
   else if (now.time_since_epoch().count() >= search_deadline) end(State::search_time);
   else if (now.time_since_epoch().count() >= next_measurement_.load(std::memory_order_relaxed)) measure_process(0);
   return state_.load(std::memory_order_relaxed) != State::running;
@@ -65,7 +84,7 @@ bool Budget::spent_now() {
 // A decision that has reached the ceiling needs a while to free its tables. Asking for growth spares the decisions that start meanwhile.
 void Budget::measure_process(std::size_t more) {
   if (limits_.gauge == nullptr) return;
-  next_measurement_.store((Clock::now() + kBetweenMeasurements).time_since_epoch().count(), std::memory_order_relaxed);
+  next_measurement_.store((limits_.now() + kBetweenMeasurements).time_since_epoch().count(), std::memory_order_relaxed);
   const MemoryUse use = limits_.gauge();
   if (use.ceiling == 0 || limits_.memory_bytes > use.ceiling) return;
   std::size_t first = 0;
@@ -82,7 +101,7 @@ bool Budget::out_of_memory() const {
 void Budget::begin_search() {
   if (whole_ != nullptr) return whole_->begin_search();
   if (searching_.exchange(true) || allowed_ || !limits_.search_time) return;
-  search_deadline_.store((Clock::now() + std::chrono::duration_cast<Clock::duration>(*limits_.search_time)).time_since_epoch().count());
+  search_deadline_.store((limits_.now() + std::chrono::duration_cast<Clock::duration>(*limits_.search_time)).time_since_epoch().count());
 }
 
 void Budget::hold(std::size_t bytes) {
@@ -107,8 +126,8 @@ std::size_t Budget::memory_left() const {
 std::optional<std::chrono::nanoseconds> Budget::time_left() const {
   if (whole_ != nullptr) return whole_->time_left();
   if (!allowed_) return std::nullopt;
-  const auto now = Clock::now();
-  return now >= deadline_ ? std::chrono::nanoseconds(0) : std::chrono::duration_cast<std::chrono::nanoseconds>(deadline_ - now);
+  const auto now = limits_.now();
+  return now >= deadline_ || limits_.is_past_deadline() ? std::chrono::nanoseconds(0) : std::chrono::duration_cast<std::chrono::nanoseconds>(deadline_ - now);
 }
 
 std::string Budget::reason() const {

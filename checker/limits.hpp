@@ -7,6 +7,8 @@
 #include <optional>
 #include <string>
 
+#include "checker/support/work_clock.hpp"
+
 namespace clio {
 
 /// What a long decision is doing, written by the engines and read by whoever shows it. All members may be read at any time.
@@ -29,6 +31,12 @@ using MemoryGauge = MemoryUse (*)();
 /// that are running answer unknown if the process goes on growing. There is no gauge at first, because the checker asks the system nothing.
 void set_memory_gauge(MemoryGauge gauge);
 
+/// How the time limits are measured.
+enum class LimitClock : std::uint8_t {
+  work,  ///< in CPU time (WorkClock), so that the machine's load changes no result
+  real,
+};
+
 /// How much a decision may cost. The defaults have no limit.
 struct Limits {
   std::optional<std::chrono::nanoseconds> time;  ///< for each model decided
@@ -44,6 +52,17 @@ struct Limits {
   bool explain_briefly = false;
   /// For each attempt's search: about how many states it may visit; 0: no limit. With one job, the result does not depend on the machine.
   std::uint64_t search_steps = 0;
+  LimitClock clock = LimitClock::work;
+  /// Ends every decision that has a time limit, whatever its clock says. Set by at_most().
+  std::optional<std::chrono::steady_clock::time_point> deadline = std::nullopt;
+
+  /// Applies a user's timeout: sets `time` in real time, and limits `explain_time` to it.
+  void set_timeout(std::chrono::nanoseconds timeout);
+  /// The limits for extra work that begins now, and that gets at most this much CPU time. A timeout still applies, in real time.
+  [[nodiscard]] Limits at_most(std::chrono::nanoseconds work) const;
+  /// Reads `clock`.
+  [[nodiscard]] WorkClock::time_point now() const;
+  [[nodiscard]] bool is_past_deadline() const { return deadline && std::chrono::steady_clock::now() >= *deadline; }
 };
 
 /// The limit that has ended a decision.
@@ -64,7 +83,7 @@ struct SpentLimit {
 ///     if (budget.spent()) return Finding::unknown("zones", budget.reason());
 class Budget {
  public:
-  using Clock = std::chrono::steady_clock;
+  using Clock = WorkClock;
 
   explicit Budget(const Limits& limits) : Budget(limits, limits.time) {}
   Budget(const Limits& limits, std::optional<std::chrono::nanoseconds> time);

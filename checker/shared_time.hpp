@@ -4,14 +4,13 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <ctime>
 
 #include "checker/limits.hpp"
 
 namespace clio {
 
 /// The time that the remaining models share once a violation is known. The user has the answer by then, and should not wait for details.
-/// Time in which the process does not run is not counted, so that a busy machine leaves fewer models undecided.
+/// It is CPU time, so a busy machine decides the same models.
 class SharedTime {
  public:
   using Duration = std::chrono::nanoseconds;
@@ -31,14 +30,10 @@ class SharedTime {
   static constexpr const char* kReason = "the short time limit after the first violation was reached";
 
  private:
-  [[nodiscard]] Duration used() const {
-    const std::chrono::duration<std::clock_t, std::ratio<1, CLOCKS_PER_SEC>> running(std::clock() - running_at_start_);
-    return std::min<Duration>(running, Budget::Clock::now() - start_);
-  }
+  [[nodiscard]] Duration used() const { return WorkClock::now() - start_; }
 
   Duration total_, extension_{};
-  Budget::Clock::time_point start_ = Budget::Clock::now();
-  std::clock_t running_at_start_ = std::clock();
+  WorkClock::time_point start_ = WorkClock::now();
 };
 
 }  // namespace clio

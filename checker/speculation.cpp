@@ -79,7 +79,7 @@ void Speculation::work(std::unique_lock<std::mutex>& lock) {
 }
 
 void Speculation::decide(Row& row, std::unique_lock<std::mutex>& lock) {
-  const auto start = Budget::Clock::now();
+  const auto start = limits_.now();
   const auto others = std::count_if(rows_.begin(), rows_.end(), [&](const Row& other) { return &other != &row && !other.settled && !other.taken; });
   Limits limits = limits_;
   limits.jobs = std::max(1u, limits_.jobs / static_cast<unsigned>(others + 1));
@@ -98,7 +98,7 @@ void Speculation::decide(Row& row, std::unique_lock<std::mutex>& lock) {
   row.failure = failure;
   // An engine may also give up by itself when a table would not fit.
   const bool short_of_memory = finding && finding->answer == Answer::unknown && (budget.out_of_memory() || (limits.memory_bytes != 0 && !budget.spent_now()));
-  if (finding) row.taken = Taken{*std::move(finding), std::chrono::duration_cast<std::chrono::nanoseconds>(Budget::Clock::now() - start), short_of_memory};
+  if (finding) row.taken = Taken{*std::move(finding), std::chrono::duration_cast<std::chrono::nanoseconds>(limits_.now() - start), short_of_memory};
   changed_.notify_all();
 }
 

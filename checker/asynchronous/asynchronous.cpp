@@ -240,7 +240,7 @@ std::string not_applicable(const History& history, const Model& model) {
 }
 
 Verdict decide(const BaseRelations& relations, const Model& model, const CheckOptions& options, Path path, const Verdict* linearizable) {
-  const Budget::Clock::time_point start = Budget::Clock::now();
+  const Budget::Clock::time_point start = options.limits.now();
   const History& history = relations.history();
   Verdict verdict{
       .model = &model,
@@ -271,7 +271,7 @@ Verdict decide(const BaseRelations& relations, const Model& model, const CheckOp
   if (verdict.answer == Answer::satisfied && !finals.unread.empty()) {
     verdict = {.model = &model, .reason = without_final_read(history, finals.unread), .applies = false};
   }
-  verdict.spent = std::chrono::duration_cast<std::chrono::nanoseconds>(Budget::Clock::now() - start);
+  verdict.spent = std::chrono::duration_cast<std::chrono::nanoseconds>(options.limits.now() - start);
   return verdict;
 }
 

@@ -392,6 +392,8 @@ Counterexample explain(const History& history, const Model& model, std::span<con
     Explainer(history, judged, model, decide, limits, verdict_time, counterexample).run(first_wrong);
   } catch (const UserObjectError&) {
     throw;
+  } catch (const BrokenAssumption&) {  // the validator may have refuted the verdict
+    throw;
   } catch (const std::exception& problem) {
     if (counterexample.explanation.empty()) tell_last_answer(history, model, limits, counterexample);
     degrade(counterexample, std::string("explaining failed: ") + problem.what());

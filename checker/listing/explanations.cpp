@@ -3,6 +3,7 @@
 // Tested by tests/oracle/anomalous_reads_test.cpp.
 
 #include <algorithm>
+#include <exception>
 #include <limits>
 #include <map>
 
@@ -40,6 +41,14 @@ std::vector<int> shape_of(const History& history, const std::vector<OpId>& opera
   return shape;
 }
 
+/// Returns nothing after a limit. A failure, such as a script's error in a state that the verdict never reached, loses only this entry.
+template <class Explain>
+auto within_limits(const listing::PartChecks& checks, const Explain& explain) -> decltype(explain()) try {
+  return checks.used() < 1 ? explain() : std::nullopt;
+} catch (const std::exception&) {
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::vector<std::optional<Counterexample>> explain_anomalies(const BaseRelations& relations, const Model& model,
@@ -49,7 +58,7 @@ std::vector<std::optional<Counterexample>> explain_anomalies(const BaseRelations
   listing::PartChecks checks(settled.relations().history(), model, windows, options, kAnyNumberOfOperations);
   std::vector<std::optional<Counterexample>> explained;
   for (const AnomalousOperation& one : operations)
-    explained.push_back(checks.used() < 1 ? checks.explained(one.counterexample) : std::nullopt);
+    explained.push_back(within_limits(checks, [&] { return checks.explained(one.counterexample); }));
   return explained;
 }
 
@@ -67,7 +76,7 @@ std::vector<std::optional<Anomaly>> anomaly_names(const BaseRelations& relations
       names.emplace_back(known->second);
       continue;
     }
-    names.push_back(checks.used() < 1 ? checks.anomaly_of(one.counterexample) : std::nullopt);
+    names.push_back(within_limits(checks, [&] { return checks.anomaly_of(one.counterexample); }));
     if (names.back() && !shape.empty()) of_shape.emplace(std::move(shape), *names.back());
   }
   return names;

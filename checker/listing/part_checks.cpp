@@ -55,10 +55,16 @@ std::optional<std::vector<std::vector<OpId>>> causal_cores(const BaseRelations& 
 History without_omitted(const History& history, const std::vector<bool>& is_kept) {
   const std::span<const std::uint8_t> recorded = history.columns().flags.all();
   std::vector<std::uint8_t> flags(recorded.begin(), recorded.end());
+  std::vector<Time> responses;  // empty unless one changes
   for (std::size_t i = 0; i < flags.size(); ++i) {
-    if (!is_kept[i]) flags[i] = static_cast<std::uint8_t>(Status::fail);
+    if (is_kept[i]) continue;
+    flags[i] = static_cast<std::uint8_t>(Status::fail);
+    const OpId op = id_at<OpId>(i);
+    if (!history.timed() || history.status(op) != Status::unknown) continue;
+    if (responses.empty()) responses.assign(history.columns().response.all().begin(), history.columns().response.all().end());
+    responses[i] = history.call(op);  // a failed operation must have a response
   }
-  return changed_view(history, {.flags = std::move(flags)}, history.header().clock_uncertainty);
+  return changed_view(history, {.flags = std::move(flags), .response = std::move(responses)}, history.header().clock_uncertainty);
 }
 
 }  // namespace
@@ -75,8 +81,8 @@ PartChecks::PartChecks(const History& history, const Model& model, const Windows
 
 double PartChecks::used() const {
   const Limits& limits = options_.limits;
-  if (limits.interrupted != nullptr && limits.interrupted->load()) return 1;
-  const double of_time = limits.time ? std::chrono::duration<double>(Budget::Clock::now() - start_) / *limits.time : 0;
+  if ((limits.interrupted != nullptr && limits.interrupted->load()) || limits.is_past_deadline()) return 1;
+  const double of_time = limits.time ? std::chrono::duration<double>(limits.now() - start_) / *limits.time : 0;
   return std::max(of_time, static_cast<double>(operations_) / static_cast<double>(operations_max_));
 }
 
@@ -86,7 +92,7 @@ CheckOptions PartChecks::options_for(std::size_t operations) {
   if (options_.future_reads == FutureReads::forbidden) options.future_reads = FutureReads::forbidden;
   Limits& limits = options.limits;
   limits.progress = nullptr;
-  if (limits.time) limits.time = std::max<std::chrono::nanoseconds>(*limits.time - (Budget::Clock::now() - start_), {}) / 2;
+  if (limits.time) limits.time = std::max<std::chrono::nanoseconds>(*limits.time - (limits.now() - start_), {}) / 2;
   return options;
 }
 

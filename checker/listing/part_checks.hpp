@@ -46,7 +46,7 @@ class PartChecks {
   bool has_plain_engine_;  // check() adds nothing to the engine's answer
   std::uint64_t operations_max_, operations_ = 0;
   std::optional<std::vector<OpId>> failed_;  // listed when they are first needed
-  Budget::Clock::time_point start_ = Budget::Clock::now();
+  Budget::Clock::time_point start_ = options_.limits.now();
 };
 
 }  // namespace clio::listing

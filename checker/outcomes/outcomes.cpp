@@ -31,7 +31,7 @@ std::size_t answered_reads(const ReadAnswers& pattern) {
 class OutcomeSearch {
  public:
   OutcomeSearch(const OutcomeSpace& space, std::span<const Model* const> models, std::optional<std::chrono::nanoseconds> time)
-      : space_(space), relations_(space.history()), budget_(Limits{}, time) {
+      : space_(space), relations_(space.history()), budget_(Limits{.time = time, .clock = LimitClock::real}) {
     const Inference inference(relations_);
     for (const Model* model : models) {
       table_.columns.push_back({.model = model,
@@ -71,7 +71,7 @@ class OutcomeSearch {
   };
 
   Verdict decide(const Row& row, const ReadAnswers& pattern) {
-    CheckOptions options{.explain = false};
+    CheckOptions options{.limits = budget_.limits(), .explain = false};
     options.limits.time = budget_.time_left();
     Verdict verdict;
     if (!budget_.spent_now()) verdict = check(space_.view(pattern), *row.column->model, options);

@@ -177,7 +177,7 @@ class ScanDecisions {
     }
     if (rows.empty()) return;
     std::stable_partition(rows.begin(), rows.end(), [](const Row* row) { return has_states(*row->verdict.model); });  // the strongest
-    const Budget::Clock::time_point start = Budget::Clock::now();
+    const Budget::Clock::time_point start = options_.limits.now();
     Budget budget(options_.limits);
     // The cause of a violation on recorded nodes is found only in the whole history.
     const bool looks_nearby = method_ == Method::near_obstacles || (history_.size() > 10 * kRadii.front() && history_.node_count() == 0);
@@ -187,7 +187,7 @@ class ScanDecisions {
     if (looks_nearby) obstacles_ = found.obstacles;
     has_few_faults_ = found.has_few_faults;
     const bool holds = found.order && is_validated(*found.order, budget);
-    rows.front()->verdict.spent += Budget::Clock::now() - start;
+    rows.front()->verdict.spent += options_.limits.now() - start;
     for (Row* row : holds ? rows : Rows()) {
       if (row->open) close(*row, by_serial_order(*row->verdict.model, *found.order));
     }
@@ -291,11 +291,11 @@ class ScanDecisions {
   /// Closes the rows that these misses decide. Precondition: the rows have one reading.
   void decide(const Rows& rows, const Misses& misses) {
     if (rows.empty() || !has_room(rows, misses)) return;
-    const Budget::Clock::time_point start = Budget::Clock::now();
+    const Budget::Clock::time_point start = options_.limits.now();
     const Reading reading = reading_for(*rows.front()->verdict.model);
     const SubHistory expanded = expander_.expand(reading, misses);
     const BaseRelations relations(expanded.history, options_.limits.jobs);
-    rows.front()->verdict.spent += Budget::Clock::now() - start;
+    rows.front()->verdict.spent += options_.limits.now() - start;
     std::vector<const Model*> models;
     for (const Row* row : rows) models.push_back(&stand_in(*row->verdict.model));
     CheckOptions options = options_;
@@ -338,7 +338,7 @@ class ScanDecisions {
       if (has_all_misses) close(row, std::move(verdict));  // it follows from a stronger model, whose order is replayed
       return;
     }
-    const Budget::Clock::time_point start = Budget::Clock::now();
+    const Budget::Clock::time_point start = options_.limits.now();
     Budget budget(options_.limits);
     try {
       const validate::ScanReplay::Outcome outcome = replay_.run(verdict.witness, verdict.snapshots, UnknownCas::wrote, budget);
@@ -347,7 +347,7 @@ class ScanDecisions {
       CLIO_ASSERT(outcome.missed.empty() || !has_all_misses);
       for (const auto& [scan, key] : outcome.missed) misses_.some.push_back({scan, key});
       sort_and_unique(misses_.some);
-      row.verdict.spent += Budget::Clock::now() - start;
+      row.verdict.spent += options_.limits.now() - start;
       if (!outcome.missed.empty()) return;
       if (model.unknown_cas == UnknownCas::found_expected && !cas_finds_expected(verdict.witness, budget))
         verdict = {.reason =

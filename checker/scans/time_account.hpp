@@ -26,7 +26,7 @@ class TimeAccount {
   /// Makes all models share one short deadline. The time left until the deadline is a quarter of the time used so far. However, the
   /// deadline is at least two seconds after the creation of this object.
   void begin_sharing() {
-    const Duration so_far = Budget::Clock::now() - start_;
+    const Duration so_far = limits_.now() - start_;
     if (!shared_) shared_ = std::max<Duration>(std::chrono::seconds(2), so_far + so_far / 4);
   }
 
@@ -35,7 +35,7 @@ class TimeAccount {
   /// Returns the time left for a model that has already used `spent`, or nullopt if there is no limit. A shared limit is split equally
   /// among the `open` models that are still undecided.
   [[nodiscard]] std::optional<Duration> left(Duration spent, std::size_t open) const {
-    if (shared_) return (start_ + *shared_ - Budget::Clock::now()) / static_cast<std::int64_t>(open);
+    if (shared_) return (start_ + *shared_ - limits_.now()) / static_cast<std::int64_t>(open);
     return limits_.time ? std::optional(*limits_.time - spent) : std::nullopt;
   }
 
@@ -58,7 +58,7 @@ class TimeAccount {
 
  private:
   const Limits& limits_;
-  Budget::Clock::time_point start_ = Budget::Clock::now();
+  Budget::Clock::time_point start_ = limits_.now();
   std::optional<Duration> shared_;  // the limit that all models share, measured from start_
 };
 

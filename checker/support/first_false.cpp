@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checker/support/joining_thread.hpp"
+#include "checker/support/work_clock.hpp"
 
 namespace clio {
 
@@ -14,7 +15,10 @@ std::size_t first_false(std::size_t count, unsigned jobs, const std::function<bo
   std::atomic<std::size_t> next{0}, lowest{count};
   std::mutex mutex;
   std::exception_ptr failure;
+  const WorkClock::time_point start = WorkClock::now();
+  WorkClock::time_point end = start;  // of the slowest thread
   const auto work = [&] {
+    WorkClock::advance_to(start);
     try {
       for (std::size_t i = next++; i < count && (of_all || i < lowest); i = next++) {
         if (ask(i)) continue;
@@ -26,12 +30,15 @@ std::size_t first_false(std::size_t count, unsigned jobs, const std::function<bo
       if (!failure) failure = std::current_exception();
       next = count;
     }
+    const std::lock_guard lock(mutex);
+    end = std::max(end, WorkClock::now());
   };
   {
     std::vector<JoiningThread> others;
     for (std::size_t t = 1; t < std::min<std::size_t>(jobs, count); ++t) others.emplace_back(work);
     work();
   }
+  WorkClock::advance_to(end);
   if (failure) std::rethrow_exception(failure);
   return lowest;
 }

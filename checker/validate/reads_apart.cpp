@@ -22,6 +22,7 @@
 #include <utility>
 
 #include "checker/support/limit_reached.hpp"
+#include "checker/support/work_clock.hpp"
 #include "checker/validate/transactions.hpp"
 
 namespace clio::validate {
@@ -267,7 +268,8 @@ class Readers {
 WitnessCheck check_reads_apart(const Order& order, const Model& model, std::span<const OpId> sources, const WitnessBounds& bounds) {
   const std::size_t parts = std::min<std::size_t>({bounds.jobs, order.size() / bounds.transactions_a_thread, order.history().process_count()});
   if (parts > 1) {
-    const auto fits = [&](std::size_t number) {
+    const auto fits = [&, start = WorkClock::now()](std::size_t number) {
+      WorkClock::advance_to(start);  // the threads share a budget
       const WitnessCheck check = Readers(order, model, sources, bounds, {number, parts}).check();
       return check.wrong.empty() && check.undecided.empty();
     };

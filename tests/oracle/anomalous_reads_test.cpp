@@ -11,9 +11,12 @@
 #include <string>
 #include <vector>
 
+#include "adapters/formats/native/call_line.hpp"
+#include "adapters/objects/shipped.hpp"
 #include "checker/check.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
+#include "checker/history/user_object.hpp"
 #include "checker/versions/no_op_updates.hpp"
 #include "tests/oracle/bounds.hpp"
 #include "tests/oracle/random_history.hpp"
@@ -163,6 +166,43 @@ TEST(AnomalousReads, OfTransactionsAndQueuesHaveDisjointCounterexamples) {
     expect_lists_as_defined(history_of(plan), long_lists);
   }
   EXPECT_TRUE(long_lists.empty());
+}
+
+/// The script of a built-in object. Without its list of reads, every operation is an update.
+std::shared_ptr<const UserObject> script_of(Object object, bool declares_reads) {
+  std::string source(object_named_or_built_in(name_of(object))->source());
+  if (const std::size_t reads = source.find("\nreads = "); reads != std::string::npos && !declares_reads) source.insert(reads + 1, "-- ");
+  return lua_object("own.lua", source).value();
+}
+
+TEST(AnomalousReads, OfUsersObjectsFollowTheDefinitionToo) {
+  Dice dice(seed_of_share(0xA7E));
+  std::map<bool, int> lists;  // by is_of_reads()
+  for (const Object object : {Object::register_, Object::counter, Object::set, Object::list, Object::queue, Object::stack, Object::mutex}) {
+    for (const bool declares_reads : {false, true}) {
+      const std::shared_ptr<const UserObject> script = script_of(object, declares_reads);
+      for (std::uint64_t left = random_count(60, 2'000); left > 0 && !HasFailure(); --left) {
+        const Plan plan = random_plan(dice, {.object = object, .steps_min = 4, .steps_max = 8, .processes_max = 3});
+        SCOPED_TRACE(show(plan));
+        const History history = native::as_calls(history_of(plan), script).value();
+        const BaseRelations relations(history);
+        for (const Model* model : {&kLinearizable, &kSequential, &kCache}) {
+          const Verdict verdict = check(history, *model, {.explain = false});
+          if (verdict.answer != Answer::violated) continue;
+          const auto violates = [&](const std::vector<OpId>& operations) {
+            return check(sub_history(history, operations).history, *model, {.explain = false}).answer == Answer::violated;
+          };
+          const AnomalyList list = list_anomalies(relations, verdict);
+          expect_evidence(history, list, violates);
+          EXPECT_EQ(anomaly_names(relations, list, {}).size(), list.operations.size());
+          ASSERT_EQ(list.is_of_reads(), !violates(updates_of(history))) << model->id;
+          EXPECT_TRUE(!list.is_of_reads() || listed_in(list) == anomalous_by_definition(history, violates)) << model->id;
+          ++lists[list.is_of_reads()];
+        }
+      }
+    }
+  }
+  EXPECT_GT(std::min(lists[false], lists[true]), 50);
 }
 
 /// The store's compare-and-sets become writes or disappear, so that the updates alone never violate a model.

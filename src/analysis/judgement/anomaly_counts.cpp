@@ -1,4 +1,5 @@
-// The brief limits count operations, so that the output seldom depends on the machine. A time limit ends the lists whose checks are slow.
+// The brief limits count operations, so that the output seldom depends on the machine. A limit on CPU time ends the lists whose checks are
+// slow.
 //
 // Tested by tests/apps/cli/anomalies_test.cpp.
 
@@ -6,6 +7,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <exception>
 #include <limits>
 #include <map>
 
@@ -51,7 +53,7 @@ Limits limits_of_list(Limits limits, const BaseRelations& relations, Counting co
     return limits;
   }
   const std::chrono::nanoseconds time = counting == Counting::explained_if_quick ? kQuickTime - used : (kBriefTime - used) / 2;
-  limits.time = std::min(time, limits.time.value_or(time));
+  limits = limits.at_most(time);
   limits.search_steps = short_turn(relations.participant_count());
   return limits;
 }
@@ -84,10 +86,15 @@ std::vector<ModelAnomalies> anomalies_of(const Judgement& judgement, const BaseR
       if (is_slow_to_list(model) != of_slow_models || relations.history().size() > operations_max / kChecksOfWholeMin) continue;
       options.limits = limits_of_list(of_check, relations, counting, Budget::Clock::now() - start);
       if (options.limits.time && options.limits.time->count() <= 0) continue;
-      all[i].list = list_anomalies(relations, *verdicts[i], options, operations_max);
-      for (const AnomalousOperation& one : all[i].list.operations) {
-        if (!causes) causes.emplace(relations, events);
-        all[i].causes.push_back(causes->of(one.op, model, one.counterexample));
+      try {
+        ModelAnomalies found{.list = list_anomalies(relations, *verdicts[i], options, operations_max), .causes = {}};
+        for (const AnomalousOperation& one : found.list.operations) {
+          if (!causes) causes.emplace(relations, events);
+          found.causes.push_back(causes->of(one.op, model, one.counterexample));
+        }
+        all[i] = std::move(found);
+      } catch (const std::exception& failure) {  // the verdict does not depend on the list
+        all[i].failure = failure.what();
       }
     }
   }

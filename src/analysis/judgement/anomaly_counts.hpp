@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -26,6 +27,7 @@ enum class Counting : std::uint8_t {
 struct ModelAnomalies {
   AnomalyList list;
   std::vector<ReadCause> causes;  ///< one for each entry of `list.operations`
+  std::string failure = {};       ///< the error that stopped the list, if any
 };
 
 /// The numbers that summarise a list. Nodes and causes are sorted by their counts, the largest first.

@@ -52,8 +52,8 @@ Asynchrony measure_asynchrony(const Judgement& judgement, Limits limits) {
   const bool linearizable = verdict != nullptr && verdict->answer == Answer::satisfied;
   const auto operations = static_cast<std::int64_t>(judgement.history().size());
   const nanoseconds brief = std::chrono::milliseconds(250) * (1 + operations / 50'000);
-  const nanoseconds most = std::min<nanoseconds>(std::chrono::seconds(2), limits.time.value_or(nanoseconds::max()) / 4);
-  limits.time = linearizable ? nanoseconds(1) : std::min(brief, most);
+  if (limits.time) *limits.time /= 4;
+  limits = limits.at_most(linearizable ? nanoseconds(1) : std::min<nanoseconds>(brief, std::chrono::seconds(2)));
   limits.progress = nullptr;
   Asynchrony measured = measure_asynchrony(judgement.history(), limits);
   if (measured.least && linearizable) measured.least = LeastStaleness{.outcome = LeastStaleness::Outcome::exact, .at_most = 0};

@@ -59,7 +59,7 @@ std::optional<Warning> warning_on_serializable(const Judgement& judgement, Limit
   const Verdict* const ours = verdict_on(judgement, kSerializable);
   if (ours == nullptr || ours->answer == Answer::unknown) return std::nullopt;
   constexpr std::chrono::nanoseconds kUnaskedMax = std::chrono::seconds(1);
-  limits.time = std::min(limits.time.value_or(kUnaskedMax), kUnaskedMax);
+  limits = limits.at_most(kUnaskedMax);
   const auto answer_of = [&](const Model& model) {
     const Verdict* const known = verdict_on(judgement, model);
     return known != nullptr ? known->answer : check(judgement.history(), model, {.limits = limits, .explain = false}).answer;

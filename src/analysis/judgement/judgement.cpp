@@ -99,8 +99,8 @@ Atomicity atomicity_of(const Judgement& judgement, const BaseRelations& relation
     if (verdict.answer == Answer::unknown) return {.reason = verdict.reason};
   }
   Limits own = limits;
-  own.time = measuring_time(relations);
-  if (limits.time) own.time = std::min(*own.time, *limits.time / 4);
+  if (own.time) *own.time /= 4;
+  own = own.at_most(measuring_time(relations));
   own.memory_bytes = (own.memory_bytes + 1) / 2;  // 0 stays 0: no limit
   own.progress = nullptr;
   return decide_atomicity(relations, own);
@@ -114,7 +114,8 @@ void compare_with_elle(Judgement& judgement, const BaseRelations& relations, con
     if (const Verdict* known = verdict_on(judgement, theirs)) return known->answer == Answer::satisfied;
     Limits limits = question.options.limits;
     const std::chrono::nanoseconds patience = std::max<std::chrono::nanoseconds>(ours.spent, std::chrono::milliseconds(100));
-    limits.time = limits.time ? std::min(*limits.time / 4, patience) : patience;
+    if (limits.time) *limits.time /= 4;
+    limits = limits.at_most(patience);
     Budget budget(limits);
     if (ours.counterexample &&
         validate_counterexample(relations.history(), theirs, ours.counterexample->operations, 100'000, &budget) == Confirmation::confirmed)
@@ -229,6 +230,11 @@ void add_causes_and_counts(Judgement& judgement, const BaseRelations& relations,
     if (events && verdict.counterexample) add_cause(relations.history(), *verdict.model, *verdict.counterexample, events.get());
   }
   judgement.anomalies = anomalies_of(judgement, relations, question.options, question.counting, events.get());
+  for (const ModelAnomalies& found : judgement.anomalies) {
+    if (found.failure.empty()) continue;
+    const std::string what = "the anomalous reads under " + std::string(found.list.model->id) + " could not be listed";
+    judgement.warnings.push_back({"anomalies-not-listed", what + ": " + found.failure, what});
+  }
 }
 
 }  // namespace

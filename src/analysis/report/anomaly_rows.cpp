@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "adapters/load/moved_times.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
@@ -17,6 +18,7 @@
 #include "src/analysis/report/anomaly_summary.hpp"
 #include "src/analysis/report/json.hpp"
 #include "src/support/text/joined.hpp"
+#include "src/support/text/words.hpp"
 
 namespace clio {
 namespace {
@@ -45,15 +47,15 @@ constexpr auto kRowColumns = std::to_array<std::string_view>({"model",
                                                               "missed_age",
                                                               "time_unit",
                                                               "conflicting_lines",
-                                                              "conflicting_operations"});
+                                                              "conflicting_operations",
+                                                              "missed_history"});
 using RowCells = std::array<RowJson, kRowColumns.size()>;
 
 /// A spreadsheet runs a cell that begins with one of these characters as a formula, even in quotes. An apostrophe is escaped too,
-/// so that the text can be restored.
+/// so that the text can be restored. Precondition: the text has no control characters.
 std::string quoted_for_csv(std::string_view text) {
   const std::size_t first = text.find_first_not_of(' ');
-  const bool is_like_formula =
-      first != std::string_view::npos && std::string_view("'=+-@\t\r\n").find(text[first]) != std::string_view::npos;
+  const bool is_like_formula = first != std::string_view::npos && std::string_view("'=+-@").find(text[first]) != std::string_view::npos;
   std::string cell = is_like_formula ? "\"'" : "\"";
   for (const char c : text) cell.append(c == '"' ? 2 : 1, c);
   return cell + '"';
@@ -61,7 +63,7 @@ std::string quoted_for_csv(std::string_view text) {
 
 std::string csv_cell_of(const RowJson& cell) {
   if (cell.is_null()) return {};
-  if (cell.is_string()) return quoted_for_csv(cell.get_ref<const std::string&>());
+  if (cell.is_string()) return quoted_for_csv(printable(cell.get_ref<const std::string&>()));
   return cell.is_structured() ? quoted_for_csv(json_line(cell)) : cell.dump();
 }
 
@@ -82,7 +84,7 @@ class RowMaker {
             std::move(anomaly),
             name_of(cause.code),
             list.extent == AnomalyList::Extent::exact,
-            places_.paths.empty() ? judgement_.path : places_.paths[place(op).file],
+            file(op),
             line(op),
             id(op),
             json_of(history_.process_name(history_.process(op))),
@@ -97,14 +99,16 @@ class RowMaker {
             missed == kNoOp ? RowJson() : line(missed),
             missed == kNoOp ? RowJson() : id(missed),
             missed == kNoOp ? RowJson() : value(missed),
-            has_age ? time(history_.call(op) - history_.response(missed)) : RowJson(),
+            has_age ? time_between(history_.response(missed), history_.call(op)) : RowJson(),
             time_unit_,
             std::move(lines),
-            std::move(ids)};
+            std::move(ids),
+            missed == kNoOp ? RowJson() : file(missed)};
   }
 
  private:
   [[nodiscard]] FilePlaces::Place place(OpId op) const { return places_.of_operation[index(history_.id_in_file(op))]; }
+  [[nodiscard]] RowJson file(OpId op) const { return places_.paths.empty() ? judgement_.path : places_.paths[place(op).file]; }
   [[nodiscard]] RowJson id(OpId op) const { return index(history_.id_in_file(op)); }
   [[nodiscard]] RowJson value(OpId op) const { return json_of(history_.value_at(history_.value(op))); }
   [[nodiscard]] RowJson line(OpId op) const {
@@ -112,12 +116,18 @@ class RowMaker {
     return number == 0 ? RowJson() : RowJson(number);
   }
   [[nodiscard]] RowJson time(Time moment) const {
-    return moment == kNever || !history_.header().order_for_times.empty() ? RowJson() : time_as_in_file(history_, moment);
+    const std::optional<Time> recorded = recorded_time(history_.header(), moment);
+    return recorded ? time_as_in_file(history_, *recorded) : RowJson();
+  }
+  [[nodiscard]] RowJson time_between(Time earlier, Time later) const {
+    const std::optional<Time> from = recorded_time(history_.header(), earlier), to = recorded_time(history_.header(), later);
+    return from && to ? time_as_in_file(history_, *to - *from) : RowJson();
   }
   [[nodiscard]] RowJson elapsed_seconds(OpId op) const {
     const std::optional<int> exponent = history_.header().time_unit.exponent;
-    if (!exponent || !history_.timed() || time(history_.call(op)).is_null()) return nullptr;
-    return static_cast<double>(WideSum{history_.call(op)} - first_call_) / std::pow(10.0, -*exponent);
+    const std::optional<Time> call = history_.timed() ? recorded_time(history_.header(), history_.call(op)) : std::nullopt;
+    if (!exponent || !call) return nullptr;
+    return static_cast<double>(WideSum{*call} - first_call_) / std::pow(10.0, -*exponent);
   }
   [[nodiscard]] Time first_call() const {
     const std::span<const Time> calls = history_.columns().call.all();
@@ -144,10 +154,13 @@ AnomalyRows::AnomalyRows(std::ostream& out, Form form) : out_(out), form_(form) 
 }
 
 void AnomalyRows::add(const Judgement& judgement, const CheckOptions& options, const FilePlaces& places) {
+  for (const Verdict& verdict : judgement.verdicts) is_complete_ = is_complete_ && !verdict.limit;
   if (judgement.anomalies.empty()) return;
   const BaseRelations relations(judgement.history());
   const RowMaker maker(judgement, places);
-  for (const auto& [list, causes] : judgement.anomalies) {
+  for (const auto& [list, causes, failure] : judgement.anomalies) {
+    is_complete_ = is_complete_ && !list.is_stopped();
+    rows_ += list.operations.size();
     const std::vector<std::optional<Anomaly>> anomalies = anomaly_names(relations, list, options);
     for (std::size_t i = 0; i < list.operations.size(); ++i) {
       RowCells cells = maker.row(list, list.operations[i], causes[i], anomalies[i] ? RowJson(name_of(*anomalies[i])) : RowJson());

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <ostream>
 #include <string_view>
@@ -20,12 +21,18 @@ class AnomalyRows {
   /// `options` limit the explanations that name the anomalies. `places` is empty unless the history was joined from several files.
   void add(const Judgement& judgement, const CheckOptions& options, const FilePlaces& places);
 
+  [[nodiscard]] bool empty() const { return rows_ == 0; }
+  /// False if a limit has stopped the list of some model, or has left a model undecided.
+  [[nodiscard]] bool is_complete() const { return is_complete_; }
+
   /// True if a file that begins like this was written by this class.
   [[nodiscard]] static bool has_written(std::string_view beginning);
 
  private:
   std::ostream& out_;
   Form form_;
+  std::size_t rows_ = 0;
+  bool is_complete_ = true;
 };
 
 }  // namespace clio

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
+#include "adapters/load/moved_times.hpp"
 #include "checker/wording/describe.hpp"
 #include "checker/wording/phrases.hpp"
 #include "src/analysis/report/json.hpp"
@@ -96,12 +97,15 @@ std::string anomalies_text(const History& history, const ModelAnomalies& anomali
 
 nlohmann::ordered_json anomalies_json(const History& history, const ModelAnomalies& anomalies) {
   const AnomalyList& list = anomalies.list;
-  nlohmann::ordered_json json{{"count", list.operations.size()}, {"exact", list.extent == AnomalyList::Extent::exact}};
+  const std::size_t at_least = std::max<std::size_t>(list.operations.size(), 1);  // the model is violated
+  nlohmann::ordered_json json{{"count", at_least}, {"exact", list.extent == AnomalyList::Extent::exact}};
   if (list.decided_reads > 0) json["reads"] = list.reads;
   if (list.decided_reads > 0) json["decided_reads"] = list.decided_reads;
   if (history.timed() && !list.operations.empty()) {
-    json["first"] = time_as_in_file(history, end_of(history, list.operations.front().op));
-    json["last"] = time_as_in_file(history, end_of(history, list.operations.back().op));
+    for (const auto& [name, one] : {std::pair("first", &list.operations.front()), std::pair("last", &list.operations.back())}) {
+      const std::optional<Time> time = recorded_time(history.header(), end_of(history, one->op));
+      if (time) json[name] = time_as_in_file(history, *time);
+    }
   }
   const AnomalyCounts counts = counts_of(history, anomalies);
   for (const auto& [node, count] : counts.by_node) json["nodes"].push_back({{"node", json_of(history.node_name(node))}, {"count", count}});

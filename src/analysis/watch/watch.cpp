@@ -203,7 +203,7 @@ std::vector<Verdict> Watch::verdicts(const History& history, const Moment& momen
   if (history.object() == Object::register_) return judged(earlier_view(history, shown).history);
   // Unknown operations can make the search much harder. Nothing of other objects is dropped, so a later judgement can decide.
   const std::chrono::nanoseconds worth_it = std::chrono::seconds(1) + 10 * all.front().spent;
-  options.limits.time = std::min(options.limits.time.value_or(worth_it), worth_it);
+  options.limits = options.limits.at_most(worth_it);
   all = judged(earlier_view(history, shown).history);
   if (all.front().answer == Answer::unknown) all.front().answer = Answer::satisfied;
   return all;

@@ -76,10 +76,7 @@ clio::Limits limits_of(const clio_options* options) {
   limits.explain_briefly = true;
   if (options == nullptr) return limits;
   if (std::isnan(options->timeout_seconds) || options->timeout_seconds < 0) throw BadArgument("the timeout is negative or NaN");
-  if (options->timeout_seconds > 0) {
-    limits.time = std::chrono::nanoseconds(static_cast<std::int64_t>(std::min(options->timeout_seconds * 1e9, 9e18)));
-    limits.explain_time = std::min(*limits.explain_time, *limits.time);
-  }
+  if (options->timeout_seconds > 0) limits.set_timeout(std::chrono::nanoseconds(static_cast<std::int64_t>(std::min(options->timeout_seconds * 1e9, 9e18))));
   limits.memory_bytes = std::min(options->memory_mib, std::numeric_limits<std::size_t>::max() >> 20) << 20;
   limits.jobs = std::clamp(options->jobs, 1u, 256u);
   return limits;

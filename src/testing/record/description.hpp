@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "checker/limits.hpp"
 #include "checker/models/catalogue.hpp"
 #include "src/simulator/run/reading.hpp"
 #include "src/simulator/runtime/log_rules.hpp"
@@ -87,6 +88,7 @@ struct TestLimits {
   std::chrono::milliseconds shrink{1'200'000};  ///< the time limit for shrinking one bug and for all other runs that investigate it
   /// If true, shrinking has a budget of simulated work, and `shrink` is only a safeguard. It is false if the user sets `shrink`.
   bool shrinks_briefly = true;
+  LimitClock clock = LimitClock::work;  ///< measures `timeout`; real time only with --timeout
 };
 
 /// Describes one test, as read from the command line or from a gate's configuration. In both cases, description_rules.hpp validates it.

@@ -38,6 +38,7 @@ CheckOptions check_options(const TestDescription& one, bool explain) {
   CheckOptions options;
   options.explain = explain;
   options.limits.time = options.limits.explain_time = one.limits.timeout;
+  options.limits.clock = one.limits.clock;
   options.limits.memory_bytes = one.limits.memory_mib << 20;
   options.future_reads = one.is_timed_by_clio() ? FutureReads::forbidden : FutureReads::told;
   return options;

@@ -75,6 +75,57 @@ TEST_F(AnomaliesOption, ReplacesOnlyAnEarlierList) {
   EXPECT_EQ(contents("second.jsonl"), kTwoStaleReads) << said.text;
 }
 
+TEST_F(AnomaliesOption, KeepsTheOldListAfterATimeout) {
+  for (const std::string name : {"rows.csv", "rows.jsonl"}) {
+    const std::vector<std::string> hurried{"check",       "-m",          "sequential,linearizable", "--timeout", "1e-9", history_,
+                                           "--anomalies", folder_ / name};
+    EXPECT_NE(run_clio(hurried).text.find("not written"), std::string::npos);
+    EXPECT_FALSE(std::filesystem::exists(folder_ / name));
+    EXPECT_EQ(run_clio({"check", "-m", "linearizable", history_, "--anomalies", folder_ / name}).status, 1);
+    const std::string complete = contents(name);
+    (void)run_clio(hurried);
+    EXPECT_EQ(contents(name), complete);
+  }
+}
+
+TEST_F(AnomaliesOption, IsNeverCheckedAsAHistory) {
+  const std::string directory = folder_.path().string();
+  for (const std::string name : {"rows.csv", "rows.csv", "rows.jsonl", "rows.jsonl"}) {
+    const Said said = run_clio({"check", "-m", "linearizable", "--anomalies", folder_ / name, directory});
+    EXPECT_EQ(said.status, 1) << said.text;
+    EXPECT_NE(run_clio({"check", folder_ / name}).text.find("found a list that --anomalies wrote"), std::string::npos);
+  }
+  (void)folder_.write("history.jsonl", "P1: W(x)1\nP2:        R(x)1\n");
+  EXPECT_EQ(run_clio({"check", "-m", "linearizable", directory}).status, 0);
+  for (int round = 0; round < 2; ++round)  // the list is now empty
+    EXPECT_EQ(run_clio({"check", "-m", "linearizable", "--anomalies", folder_ / "rows.jsonl", directory}).status, 0);
+}
+
+TEST_F(AnomaliesOption, GivesTheTimesOfTheFileIfEventsWereShifted) {
+  std::string log = "time_ms,client,type,op,key,value\n";
+  for (const char* row : {"a,invoke,put,x,1", "a,ok,put,x,1", "a,invoke,put,x,2", "a,ok,put,x,2", "b,invoke,get,x,", "b,ok,get,x,1"})
+    log += std::string("500,") + row + "\n";
+  const std::vector<nlohmann::json> rows = rows_of(log, {"-m", "linearizable"});
+  ASSERT_EQ(rows.size(), 1U);
+  const auto expected = nlohmann::json::parse(R"({"call":500,"return":500,"missed_age":0,"elapsed_seconds":0.0})");
+  for (const auto& [name, value] : expected.items()) EXPECT_EQ(rows[0].at(name), value) << name;
+}
+
+TEST_F(AnomaliesOption, NamesTheFileOfTheMissedUpdate) {
+  const std::string writer = folder_.write("ann.csv", "client,op,key,value,start,end\nann,put,x,1,1010,1020\n");
+  const std::vector<nlohmann::json> rows =
+      rows_of("client,op,key,value,start,end\nbob,get,x,,1030,1040\n", {"-m", "linearizable", "--join", writer});
+  ASSERT_EQ(rows.size(), 1U);
+  EXPECT_EQ(rows[0].at("history"), folder_ / "other.txt");
+  EXPECT_EQ(rows[0].at("missed_history"), writer);
+}
+
+TEST_F(AnomaliesOption, EscapesControlCharactersInCsv) {
+  const std::string history = folder_.write("odd.jsonl", R"({"process":0,"op":"read","key":"\u0000=x","value":"\u001b[2J"})");
+  EXPECT_EQ(run_clio({"check", "-m", "sequential", history, "--anomalies", folder_ / "rows.csv"}).status, 1);
+  EXPECT_NE(contents("rows.csv").find(R"("\u0000=x",,"\u001b[2J")"), std::string::npos) << contents("rows.csv");
+}
+
 TEST_F(AnomaliesOption, WritesNoListForAnUnreadableHistory) {
   EXPECT_EQ(run_clio({"check", folder_.write("broken.jsonl", "{\"process\":"), "--anomalies", folder_ / "rows.csv"}).status, 2);
   EXPECT_FALSE(std::filesystem::exists(folder_ / "rows.csv"));

@@ -137,12 +137,12 @@ std::vector<std::size_t> add_plot(OrderedJson& json, const History& history, con
 
 /// Explains the first `count` of the `detailed` anomalies.
 std::vector<std::optional<Counterexample>> first_explained(const BaseRelations& relations, const AnomalyList& list,
-                                                           const std::vector<std::size_t>& detailed, std::size_t count, Limits limits) try {
+                                                           const std::vector<std::size_t>& detailed, std::size_t count,
+                                                           const Limits& limits) try {
   std::vector<AnomalousOperation> chosen;
   for (std::size_t i = 0; i < count; ++i) chosen.push_back(list.operations[detailed[i]]);
-  limits.time = kExplainTime;
   CheckOptions options;
-  options.limits = limits;
+  options.limits = limits.at_most(kExplainTime);
   return explain_anomalies(relations, *list.model, chosen, options);
 } catch (const UserObjectError&) {  // the script fails in an order that no model has tried
   return {};

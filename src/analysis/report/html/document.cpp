@@ -286,8 +286,7 @@ class Page {
   [[nodiscard]] OrderedJson views() const {
     OrderedJson list = OrderedJson::array();
     if (!is_short()) return list;
-    Limits limits = extras_.limits;
-    limits.time = kViewsTimeMax;
+    const Limits limits = extras_.limits.at_most(kViewsTimeMax);
     for (const ProcessViews& views : views_of(judgement_, limits)) {
       if (!views.missing.empty()) continue;
       OrderedJson orders = OrderedJson::array();

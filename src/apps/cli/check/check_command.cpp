@@ -12,6 +12,7 @@
 #include <ostream>
 #include <span>
 
+#include "checker/support/assert.hpp"
 #include "src/analysis/report/anomaly_rows.hpp"
 #include "src/apps/cli/check/certificate_limits.hpp"
 #include "src/apps/cli/command.hpp"
@@ -158,6 +159,7 @@ class CheckCommand final : public Command {
     if (merge_) return merge(console);
     std::vector<Input> inputs = input_.inputs(console);
     if (join_) add_unread_files(inputs);
+    if (inputs.size() > 1) std::erase_if(inputs, [&](const Input& input) { return is_earlier_empty_list(input.path); });
     json_ = json_ || events_ || !shard_.empty();
     Question question = asked();
     const Format* format = input_.format();
@@ -195,9 +197,11 @@ class CheckCommand final : public Command {
     question.counting = counting();
     const unsigned side_by_side = alone ? 1 : limits_.jobs();
     reading.jobs = question.options.limits.jobs = alone ? limits_.jobs() : 1;
+    bool interrupted = false;
     Judgement refusal;  // of files that may be parts of one run
     {
       const StopOnSignal stop;  // what is known is still told
+      const ThrowingAssertions one_history_at_most;
       question.options.limits.interrupted = &StopOnSignal::asked();
       ProgressLine progress(console, histories);
       PartsOfARun parts;
@@ -236,6 +240,7 @@ class CheckCommand final : public Command {
             report(judgement, question.options.limits, console);
             if (json) json->stream() << judgement_json(judgement, json_options_) << '\n';
             if (rows && judgement.judged()) rows->add(judgement, question.options, places_);
+            interrupted = StopOnSignal::asked().load();
             if (html) html->add(judgement, extras_of(judgement));
             if (certificate && judgement.judged()) certify(judgement, *certificate, console);
           });
@@ -258,7 +263,11 @@ class CheckCommand final : public Command {
     if (json) json->commit();
     // Where no file was there to be read, there is nothing to report. A history that cannot be read is reported: CI shows it.
     if (std::all_of(inputs.begin(), inputs.end(), [](const Input& input) { return input.error.has_value(); })) return outcome_;
-    if (anomalies && has_judged_) anomalies->commit();
+    if (anomalies && has_judged_) {
+      const std::string_view obstacle = interrupted ? "the check was interrupted" : why_list_is_withheld(*rows, question.options.limits);
+      if (obstacle.empty()) anomalies->commit();
+      else if (anomalies_ != "-") console.err << printable(anomalies_) << ": not written, because " << obstacle << '\n';
+    }
     if (html) {
       html->finish();
       page->commit();
@@ -284,6 +293,19 @@ class CheckCommand final : public Command {
     for (const Input& input : inputs) files.push_back(input.path);
     files.insert(files.end(), {trace_, input_.columns()});
     return files;
+  }
+
+  /// A list in JSON Lines without a row looks like an empty history.
+  [[nodiscard]] bool is_earlier_empty_list(const std::string& path) const {
+    std::error_code unknown;
+    return !anomalies_.empty() && std::filesystem::equivalent(path, anomalies_, unknown) && std::filesystem::is_empty(path, unknown);
+  }
+
+  /// An incomplete list without rows would look like a pass. With --timeout, one with rows must not replace a list that may be complete.
+  [[nodiscard]] std::string_view why_list_is_withheld(const AnomalyRows& rows, const Limits& limits) const {
+    if (rows.is_complete()) return {};
+    if (rows.empty()) return "the list was stopped before its first row";
+    return limits.time && !beginning_of(anomalies_).empty() ? "the new list is incomplete; raise --timeout, or remove the old list" : "";
   }
 
   /// A file that a folder leaves out may be the log of one client, and hold the violation.

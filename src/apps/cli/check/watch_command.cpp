@@ -103,7 +103,7 @@ class WatchCommand final : public Command {
         .add_option(
             "--timeout", timeout_,
             "Give up on a model if a single check takes longer than this. Each check covers the operations that are still in memory")
-        ->default_str(short_decimals(timeout_, 3))
+        ->default_str(std::to_string(kDefaultTime.count()) + " seconds of CPU time")
         ->type_name("SECONDS")
         ->group("Limits")
         ->check(number_from(0.001));
@@ -130,6 +130,7 @@ class WatchCommand final : public Command {
  private:
   static constexpr std::chrono::milliseconds kPatience{50};
   static constexpr std::chrono::seconds kBetweenCheckpoints{10};
+  static constexpr std::chrono::seconds kDefaultTime{60};
   static constexpr double kStatusSeconds = 0.5;
   static constexpr std::uint64_t kExplainedMax = 10;  ///< violations of each model; the others get one line each
   static constexpr int kPiecesAfterSignal = 16;       ///< read to catch up; with a longer backlog the answer is unknown
@@ -147,7 +148,8 @@ class WatchCommand final : public Command {
       settings.object = std::move(object).value();
     }
     settings.text_max = (static_cast<std::size_t>(memory_mib_) << 20) / kMemoryOfText;
-    settings.limits.time = std::chrono::nanoseconds(static_cast<std::int64_t>(timeout_ * 1e9));
+    settings.limits.time = kDefaultTime;
+    if (timeout_) settings.limits.set_timeout(std::chrono::nanoseconds(static_cast<std::int64_t>(*timeout_ * 1e9)));
     settings.limits.memory_bytes = static_cast<std::size_t>(memory_mib_) << 20;
     settings.limits.interrupted = &out_of_time_;
     for (const Model* model : settings.models) {
@@ -364,7 +366,7 @@ class WatchCommand final : public Command {
   bool keep_going_ = false, allow_untested_ = false, proof_ = false, json_ = false;
   std::optional<double> idle_, status_every_;
   std::uint64_t memory_mib_ = 1024;
-  double timeout_ = 60;
+  std::optional<double> timeout_;
 
   ViolationForm text_;
   std::vector<bool> told_unknown_;

@@ -32,6 +32,7 @@ void apply_limits(const Limits& limits, std::optional<int> shrink_seconds, const
   config.interrupted = &out_of_time;
   for (gate::Case& one : config.cases) {
     if (limits.time) one.limits.timeout = std::chrono::duration_cast<std::chrono::milliseconds>(*limits.time);
+    one.limits.clock = limits.clock;
     if (limits.memory_bytes > 0) one.limits.memory_mib = std::max<std::size_t>(1, limits.memory_bytes >> 20);
     if (shrink_seconds) one.limits.shrink = std::chrono::seconds(*shrink_seconds), one.limits.shrinks_briefly = false;
   }

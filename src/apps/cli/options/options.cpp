@@ -328,8 +328,7 @@ Limits LimitOptions::limits() const {
   limits.explain_briefly = true;
   if (timeout_) {
     const double nanoseconds = std::min(*timeout_ * 1e9, 9e18);
-    limits.time = std::chrono::nanoseconds(static_cast<std::int64_t>(nanoseconds));
-    limits.explain_time = std::min(*limits.explain_time, *limits.time);
+    limits.set_timeout(std::chrono::nanoseconds(static_cast<std::int64_t>(nanoseconds)));
   }
   if (memory_mib_)
     limits.memory_bytes =

@@ -25,6 +25,7 @@
 
 #include "base/text/utf8.hpp"
 #include "checker/objects/searching_object.hpp"
+#include "checker/support/work_clock.hpp"
 #include "src/analysis/report/json.hpp"
 
 namespace clio {
@@ -147,6 +148,8 @@ class ModelPipe {
   }
 
   std::string ask(const std::string& question, std::size_t bytes_max = kReplyBytesMax) {
+    const WorkClock::time_point work_before = WorkClock::now();
+    const auto asked = std::chrono::steady_clock::now();
     if (broken_.empty() && !send(question + '\n')) broken_ = "the model's pipe is closed";
     std::string reply;
     while (broken_.empty() && !reply.ends_with('\n')) {
@@ -155,6 +158,7 @@ class ModelPipe {
       if (size == 0 || (size < 0 && errno != EINTR)) broken_ = "the model did not reply to \"" + shortened(question, 40) + "\"";
       if (reply.size() > bytes_max) broken_ = "the model's reply is longer than 1 MiB";
     }
+    WorkClock::advance_to(work_before + (std::chrono::steady_clock::now() - asked));  // the limits cover the model's work too
     if (!broken_.empty()) throw UserObjectError(broken_);
     reply.pop_back();
     return reply;

@@ -158,6 +158,7 @@ std::string advice(const Output& output, const std::string& beginning, const std
   if (!is_for_people(output)) return "choose another file name, or remove the existing file first";
   const std::string path = shell_quoted(output.path);
   for (const std::string& input : inputs) {  // the two names may have changed places
+    if (input == output.path) continue;
     const std::string held = beginning_of(input);
     if (is_derived(*output.kind, input, held) || (called_like(*output.kind, input) && !holds_history(input, held))) return "did you mean " + output.option + " " + shell_quoted(input) + " " + path + "?";
   }

@@ -83,7 +83,7 @@ void describe_reading(const run::Reading& reading, Described& parts) {
 Described described_test(const TestDescription& test) {
   // The scenario is made of settings. The user's own faults and the roles stand in the server file.
   const auto& [what, runtime, scenario, given, expect, limits, reading, own_faults, role_counts] = test;
-  const auto& [timeout, memory_mib, run, shrink, shrinks_briefly] = limits;
+  const auto& [timeout, memory_mib, run, shrink, shrinks_briefly, clock] = limits;
   Described parts{{"runtime", runtime == RuntimeKind::sim ? "sim" : "real time"},
                   {"caught_as", joined(expect.caught_as, ", ")},
                   {"caught_by", joined(expect.caught_by, ", ")},
