@@ -57,6 +57,10 @@ TEST(ScriptErrors, InTheDeclarationAreFoundWhenItIsLoaded) {
            {"protocol = { guarantees = {} } local M = {} function M.on_view() end", "on_view is never called"},
            {"protocol = { guarantees = {} } local function invarient() end",
             "invarient is never called, because a handler must be a global function; did you mean invariant?"},
+           {"protocol = { guarantees = {} } local a, invariant; function invariant() end", "invariant is never called"},
+           {"protocol = { guarantees = {} } local function invariant(n) if n then return invariant() end end", "invariant is never called"},
+           {"protocol = { guarantees = {} } local function f() function invariant() end end", "invariant is never called"},
+           {"protocol = { guarantees = {} } local invariants = function() end", "did you mean invariant?"},
            {"send(0, { type = 'a' })", "p.lua:1: only a handler"},
            {"while true do end", "p.lua:1: runs for too long"}}) {
     const Result<const Entry*, std::string> loaded = script_protocol("folder/p.lua", text + handler);
@@ -64,7 +68,8 @@ TEST(ScriptErrors, InTheDeclarationAreFoundWhenItIsLoaded) {
     EXPECT_NE(loaded.error().find(message), std::string::npos) << loaded.error();
   }
   for (const std::string text :
-       {"local function invariant(holds) assert(holds) end invariant(true)", "if mutant then function invariant() end end"})
+       {"local function invariant(holds) assert(holds) end invariant(true)", "if mutant then function invariant() end end",
+        "if mutant then on_view = function() end end", "local H = { invariant = true } function H.on_views() end local on_start = 1"})
     EXPECT_TRUE(script_protocol("p.lua", kDeclaration + text + handler)) << text;
   EXPECT_EQ(script_protocol("p.lua", kDeclaration).error(), "p.lua: defines no function on_request(node, request)");
 }

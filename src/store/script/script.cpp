@@ -6,16 +6,15 @@
 #include <algorithm>
 #include <map>
 #include <mutex>
-#include <set>
 #include <utility>
 
-#include "adapters/objects/lua_tokens.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/nearest.hpp"
 #include "src/store/hand/step.hpp"
 #include "src/store/protocols/fact_words.hpp"
 #include "src/store/script/script_node.hpp"
+#include "src/store/script/unused_functions.hpp"
 
 namespace clio::store {
 namespace {
@@ -30,9 +29,8 @@ class ScriptProtocol {
     const ScriptRunner runner(script_, "");
     declared_ = runner.declaration();
     if (!declared_.is_object()) fail(R"(declares no protocol; expected a line such as: protocol = { guarantees = { "sequential" } })");
-    expect_no_hidden_handler(runner);
     if (!runner.defines(Handler::request)) fail("defines no function on_request(node, request)");
-    for (const std::string& name : runner.other_functions()) expect_no_misspelt_handler(runner, name);
+    expect_no_lost_handler(runner);
     declared_.each_member([&](const std::string& name, const clio::Value&) {
       expect_one_of({"about", "guarantees", "writes", "reads", "cas", "mutants", "explore"}, name, "protocol has the field");
     });
@@ -73,40 +71,22 @@ class ScriptProtocol {
     fail(where + " " + clio::Value(std::string(word)).to_json() + "; " + (hint.empty() ? "expected one of " + all : hint));
   }
 
-  /// Without these two handlers, a script still runs, and less would be tested.
-  void expect_no_misspelt_handler(const ScriptRunner& runner, std::string_view name) const {
+  /// Without these handlers, a script still runs, and less would be tested.
+  void expect_no_lost_handler(const ScriptRunner& runner) const {
     Words missing;
     if (!runner.defines(Handler::invariant)) missing.emplace_back("invariant");
     if (!runner.defines(Handler::start)) missing.emplace_back("on_start");
-    const std::string hint = did_you_mean(name, missing);
-    if (!hint.empty()) fail("the global function " + std::string(name) + " is not a handler; " + hint + " Otherwise declare it as local");
-  }
-
-  /// Clio calls only global functions. So the name of a missing handler, or a function with a similar name, must have some other use.
-  void expect_no_hidden_handler(const ScriptRunner& runner) const {
-    Words missing;
-    for (std::size_t i = 0; i < kHandlerNames.size(); ++i) {
-      if (!runner.defines(static_cast<Handler>(i))) missing.emplace_back(kHandlerNames.at(i));
+    for (const std::string& name : runner.other_functions()) {
+      const std::string hint = did_you_mean(name, missing);
+      if (!hint.empty()) fail("the global function " + name + " is not a handler; " + hint + " Otherwise declare it as local");
     }
-    const lua::Tokens tokens(script_.text);
-    std::map<std::string_view, std::size_t> mentions;
-    std::set<std::string_view> functions, used;
-    for (std::size_t i = 0; i < tokens.size(); ++i) {
-      if (tokens[i].type != lua::Token::name) continue;
-      std::size_t first = i;
-      while (tokens[first - 1] == "." || tokens[first - 1] == ":") first -= 2;
-      const bool is_defined = tokens[first - 1] == "function";
-      const bool is_global = is_defined && first == i && !(tokens[i - 2] == "local");  // perhaps only in a mutant
-      ++mentions[tokens[i].as_written];
-      if (is_defined) functions.insert(tokens[i].as_written);
-      if (is_global || (!is_defined && tokens[i + 1] == "(")) used.insert(tokens[i].as_written);
-    }
-    for (const auto& [name, count] : mentions) {
-      const bool is_handler = std::find(missing.begin(), missing.end(), name) != missing.end();
-      const std::string hint = count == 1 && functions.contains(name) ? did_you_mean(name, missing) : "";
-      if (used.contains(name) || (!is_handler && hint.empty())) continue;
-      fail(std::string(name) + " is never called, because a handler must be a global function; " +
-           (is_handler ? "declare it as \"function " + std::string(name) + "(...)\" without \"local\", or rename it" : hint));
+    if (!runner.defines(Handler::view)) missing.emplace_back("on_view");
+    for (const auto& [name, place] : unused_functions(lua::Tokens(script_.text))) {
+      const std::string problem = std::string(name) + " is never called, because a handler must be a global function; ";
+      if (std::find(missing.begin(), missing.end(), name) != missing.end())
+        fail(problem + "declare it at the top level as \"function " + std::string(name) + "(...)\" without \"local\", or rename it");
+      const std::string hint = place == Place::table ? "" : did_you_mean(name, missing);
+      if (!hint.empty()) fail(problem + hint);
     }
   }
 

@@ -22,6 +22,8 @@ namespace {
 
 using Kept = ScriptState::Kept;
 
+/// In the order of Handler.
+constexpr std::array kHandlerNames{"on_start", "on_request", "on_message", "on_timer", "on_view", "invariant"};
 constexpr std::uint64_t kStepsBetweenChecks = 64;
 
 Handler handler_of(const Input& input) {

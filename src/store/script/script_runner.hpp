@@ -17,8 +17,6 @@
 namespace clio::store {
 
 enum class Handler : std::uint8_t { start, request, message, timer, view, invariant };
-/// In the order of Handler.
-inline constexpr std::array kHandlerNames{"on_start", "on_request", "on_message", "on_timer", "on_view", "invariant"};
 
 /// The table of one node. A simulated node keeps it in the interpreter, so that a step takes no time for the parts that it does not touch.
 /// A copy of a node keeps it as bytes, because a search has many copies and compares them.

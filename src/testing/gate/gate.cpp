@@ -325,7 +325,7 @@ class Gate {
     } else if (run.grade == Grade::passed && !one.canary && sampled_[made.which] < config_.keep_sampled) {
       ++sampled_[made.which];
       keep("sampled", made, false);
-    } else if (may_be_named && !one.runs->traits().repeats) {
+    } else if (may_be_named && !one.runs->traits().repeats && !made.folder.empty()) {
       unneeded_[{made.which, run.seed}] = made.folder;
     } else if (!made.folder.empty()) {
       evidence_.remove(made.folder);

@@ -121,8 +121,8 @@ INSTANTIATE_TEST_SUITE_P(
               violates(one, "linearizable", 1, 9);
             },
             {}, {"the canary was caught after 7 seeds in the base, and after 9 now"}},
-        Row{"less available", nothing, [](CaseResult& one) { one.answered = 910; }, {"availability 99.2% before, 91.0% now; see seed 1"}, {}},
-        Row{"more available", [](CaseResult& one) { one.answered = 910; }, nothing, {}, {"availability 91.0% before, 99.2% now"}},
+        Row{"less available", nothing, [](CaseResult& one) { one.answered = 910; }, {"availability averaged 99.2% before, 91.0% now; see seed 1"}, {}},
+        Row{"more available", [](CaseResult& one) { one.answered = 910; }, nothing, {}, {"availability averaged 91.0% before, 99.2% now"}},
         Row{"hardly less available", nothing, [](CaseResult& one) { one.answered = 983; }, {}, {}},
         Row{"slower at the end", nothing, [](CaseResult& one) { one.latency = {}, one.latency.add(310, 940), one.latency.add(24'000, 60); },
             {"latency p95 averaged 12.3 ms before, 24.6 ms now (+100%); see seed 1", "latency p99 averaged 12.3 ms before, 24.6 ms now (+100%); see seed 1"}, {}},
@@ -231,13 +231,29 @@ TEST(Compare, ReportsAFaultAsRemovedOnlyIfTheTestHasChanged) {
   EXPECT_EQ(weakenings(), Sentences{kCase + "no longer injects the fault \"crash\""});
 }
 
+TEST(Compare, OnlyListsTheFiguresOfASwarmThatGeneratesOtherRuns) {
+  CaseResult before = test::made_case();
+  before.scale_us = 300'000;
+  const auto fails = [&](const std::function<void(CaseResult&)>& change) {
+    CaseResult now = before;
+    now.messages *= 2;
+    change(now);
+    GateResult result = gate_of({with_figures(now)});
+    compare_to_base(result, gate_of({with_figures(before)}));
+    return !result.weakenings.empty();
+  };
+  EXPECT_TRUE(fails(nothing));
+  EXPECT_FALSE(fails([](CaseResult& one) { one.scale_us = 500'000; }));
+  EXPECT_FALSE(fails([](CaseResult& one) { one.expect.keeps.push_back(&kCausal); }));
+}
+
 TEST(Compare, SavesTheRunThatGotWorstAndNamesItsFolder) {
   CaseResult now = with_figures(test::made_case());
   for (RunFigures& run : now.figures) run.answered -= run.seed == 42 ? 300 : 50;
   GateResult result = gate_of({now});
   result.folder = "out";
   compare_to_base(result, gate_of({with_figures(test::made_case())}), {}, [](const CaseResult&, const ShownBy& run) { return "seed-" + std::to_string(run.seed); });
-  EXPECT_EQ(result.weakenings, Sentences{kCase + "availability 99.2% before, 94.0% now; see seed 42 in out/seed-42"});
+  EXPECT_EQ(result.weakenings, Sentences{kCase + "availability averaged 99.2% before, 94.0% now; see seed 42 in out/seed-42"});
 }
 
 }  // namespace

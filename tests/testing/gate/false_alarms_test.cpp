@@ -129,7 +129,9 @@ TEST(Significance, OfFrequenciesIsThatOfFishersTest) {
   // C(24, 12) / C(48, 12) = 3.88e-5
   EXPECT_TRUE(is_more_frequent({0, 24}, {12, 24}, 3.9e-5));
   EXPECT_FALSE(is_more_frequent({0, 24}, {12, 24}, 3.8e-5));
-  EXPECT_FALSE(is_more_frequent({0, 24, 8}, {24, 24, 8}, 0.001));
+  EXPECT_TRUE(is_more_frequent({0, 24, 8}, {17, 24, 8}, 0.001));
+  EXPECT_FALSE(is_more_frequent({0, 24, 8}, {16, 24, 8}, 0.001)) << "two starts may explain it";
+  EXPECT_FALSE(is_more_frequent({0, 16, 8}, {16, 16, 8}, 0.001));
   EXPECT_FALSE(is_more_frequent({0, 0}, {24, 24}, 0.001));
   EXPECT_FALSE(is_more_frequent({20, 24}, {4, 24}, 0.5));
   EXPECT_TRUE(is_more_frequent({100'000, 1'000'000}, {105'000, 1'000'000}, 1e-6));

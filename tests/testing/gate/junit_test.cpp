@@ -229,6 +229,16 @@ TEST(JUnitReport, HasOneFailureForOneBugAndShowsNoViolatedModelAsPassed) {
   EXPECT_EQ(elements["error"], 0);
 }
 
+TEST(JUnitReport, SkipsAModelThatAKnownFailureViolates) {
+  CaseResult one = test::made_case();
+  one.expect.keeps = {&kLinearizable, &kSequential, &kCausal};
+  one.known = {{.name = "#1", .runs = 1, .first_seed = 1, .excused = {{"sequential is violated: stale read", 1}}}};
+  const std::vector<Element> tests = read(junit_report({.cases = {one}})).children.at(1).children;
+  EXPECT_EQ(tests.at(0).children.at(0).name, "skipped");
+  EXPECT_EQ(tests.at(1).children.at(0).name, "skipped");
+  EXPECT_TRUE(tests.at(2).children.empty());
+}
+
 TEST(JUnitReport, CarriesWhatWasViolatedThePictureTheLinesAndTheCommand) {
   const Element root = read(junit_report(test::made_result()));
   const Element& test = root.children.at(2).children.at(0);

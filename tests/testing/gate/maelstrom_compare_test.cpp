@@ -81,7 +81,7 @@ TEST_F(MaelstromAgainstBase, FailsOnWhatEveryRunShowsThoughSeedsDifferMore) {
     run.stable.greatest_ms += run.stable.greatest_ms * 6 / 10;
     run.messages = 800;
   }
-  EXPECT_EQ(weakenings(), (Texts{"s: availability 100.0% before, 90.0% now; see seed 1",
+  EXPECT_EQ(weakenings(), (Texts{"s: availability averaged 100.0% before, 90.0% now; see seed 1",
                                  "s: latency p99 averaged 800 us before, 4.00 ms now (+400%); see seed 1",
                                  "s: greatest stable latency averaged 750 ms before, 1200 ms now (+60%); see seed 1",
                                  "s: messages per operation averaged 4.0 before, 8.0 now (+100%); see seed 1"}));
@@ -101,11 +101,11 @@ TEST_F(MaelstromAgainstBase, FailsIfTheOptionsAskLess) {
   EXPECT_TRUE(asks_less("", "--consistency-models serializable"));
   EXPECT_EQ(weakenings(), Texts{"s: --consistency-models is weaker: strict-serializable before, serializable now"});
   EXPECT_TRUE(asks_less("--consistency-models=read-committed", "--consistency-models 'read-uncommitted'"));
-  EXPECT_TRUE(asks_less("--availability total", "--availability 0.9"));
-  EXPECT_TRUE(asks_less("--availability 0.5", "-- --availability 0.5"));
+  EXPECT_TRUE(asks_less("--availability total", "--availability averaged 0.9"));
+  EXPECT_TRUE(asks_less("--availability averaged 0.5", "-- --availability averaged 0.5"));
   EXPECT_FALSE(asks_less("--consistency-models read-committed,snapshot-isolation", "--consistency-models serializable"));
-  EXPECT_FALSE(asks_less("--consistency-models read-uncommitted --availability 0.5", "--availability 1"));
-  EXPECT_FALSE(asks_less("--availability 1", "--availability $SHARE --consistency-models $MODELS"));
+  EXPECT_FALSE(asks_less("--consistency-models read-uncommitted --availability averaged 0.5", "--availability averaged 1"));
+  EXPECT_FALSE(asks_less("--availability averaged 1", "--availability $SHARE --consistency-models $MODELS"));
 }
 
 TEST_F(MaelstromAgainstBase, FailsIfLinKvClaimsLess) {

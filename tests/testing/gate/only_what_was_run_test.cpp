@@ -80,6 +80,27 @@ TEST_F(OnlyWhatWasRun, OnlyTheDefaultDirectoryIgnoresItselfInGit) {
   EXPECT_FALSE(std::filesystem::exists(folder_.path() / "baseline/.gitignore"));
 }
 
+TEST_F(OnlyWhatWasRun, ARegressionOfARealRunNamesThatRunAlsoAfterAMerge) {
+  const std::string file = folder_.write("run", "P1: W(x)1 R(x)1\nP2: W(x)2 R(x)2\n");
+  const std::string text =
+      R"({"clio_gate": 1, "seeds": {"count": 24}, "keep": {"sampled": 0}, "subjects": [{"name": "ours", "command": "cp )" +
+      shell_quoted(file) + R"( {out}", "format": "lecture", "keeps": ["causal"]}]})";
+  const Config config = read_config(text).value();
+  const GateResult base = run_gate(config, text, "gate.json", into("base"));
+  (void)folder_.write("run", "P1: W(x)1 R(x)2\nP2: W(x)2 R(x)1\n");
+  GateOptions options = into("head");
+  options.base = &base;
+  const GateResult head = run_gate(config, text, "gate.json", options);
+  ASSERT_FALSE(head.weakenings.empty()) << text_report(head);
+  EXPECT_TRUE(head.weakenings[0].ends_with("runs/ours/seed-1")) << head.weakenings[0];
+  EXPECT_EQ(status_of(shell_quoted(head.folder + "/runs/ours/seed-1/repro.sh")), 1) << text_of(folder_.path() / "said");
+  EXPECT_FALSE(std::filesystem::exists(head.folder + "/runs/ours/seed-2"));
+
+  const GateResult merged = merge_shards({run_shard(config, text, "gate.json", into("shards"), {1, 1}).folder.string()}, options).value();
+  EXPECT_EQ(merged.weakenings.size(), head.weakenings.size());
+  EXPECT_TRUE(std::filesystem::exists(merged.folder + "/summary.md"));
+}
+
 TEST_F(OnlyWhatWasRun, EachPartOfAConfigurationWithoutEffectIsNamed) {
   const auto parts = [](const std::string& members) {
     const Result<Config, std::string> config = read_config(R"({"clio_gate": 1, )" + members + "}");

@@ -99,7 +99,7 @@ class Comparison {
   }
 
   void compare(const CaseResult& before, const CaseResult& now) {
-    const bool has_same_load = descriptions(before, now);
+    const bool has_same_load = descriptions(before, now) && has_same_swarm(before, now);
     promises(before, now);
     if (before.is().validates && now.is().validates) compare_maelstrom_promises(before, now, result_);
     if (now.canary && !before.canary) weakened(now.name + ": is now a canary (expected to fail), so the gate checks less than before");
@@ -132,6 +132,16 @@ class Comparison {
     compare_known_runs(cases);
     if (common.size() > 0) compare_figures(cases, tolerances_);
     if (before.staleness && now.staleness) staleness(*before.staleness, *now.staleness, now);
+  }
+
+  /// A swarm adapts its workloads to the models in `keeps`, and its faults to the calibration.
+  bool has_same_swarm(const CaseResult& before, const CaseResult& now) {
+    const bool is_swarm = now.scale_us != 0 || !now.coverage.values.empty();
+    const bool has_same_models = std::ranges::is_permutation(before.expect.keeps, now.expect.keeps);
+    if (!is_swarm || (has_same_models && before.scale_us == now.scale_us)) return true;
+    changed(now.name + ": the swarm generates other runs, so only the checks can fail the gate; " +
+            (has_same_models ? "its calibration has changed, which the subject's \"calibration\" prevents" : "\"keeps\" has changed"));
+    return false;
   }
 
   /// Lists how the tests differ. Returns whether they put the same load on the store, as far as that is known.

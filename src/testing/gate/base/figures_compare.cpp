@@ -247,11 +247,16 @@ void compare_figures(const CaseComparison& cases, const Tolerances& tolerances) 
     if (!cases.has_same_seeds) cases.changed("performance figures are not compared, because none were recorded for a common seed");
     return;
   }
+  if (contains(cases.now.expect.keeps, &kBoundedStaleness) && cases.now.staleness && paired.staleness_us.empty() &&
+      !cases.now.figures.empty())
+    cases.changed(
+        "staleness cannot fail the gate, because no seed has an exact bound in both results; if an earlier release wrote the base, run it "
+        "again");
   const std::vector<Cost> costs = costs_of(cases, paired, tolerances);
   const double level = cases.levels.figures / static_cast<double>(costs.size() + 1);
   if (const double was = 1 - paired.unanswered.before(), is = 1 - paired.unanswered.now(); std::abs(is - was) > tolerances.availability) {
     const double margin = cases.now.is().validates ? kRelativeMargin * std::min(was, 1 - was) : 0;
-    list_figure(cases, "availability " + percent(was) + " before, " + percent(is) + " now", paired.unanswered,
+    list_figure(cases, "availability averaged " + percent(was) + " before, " + percent(is) + " now", paired.unanswered,
                 cases.has_same_load ? margin : 1, {level});
   }
   for (const Cost& cost : costs) compare_cost(cases, cost, level);

@@ -79,11 +79,13 @@ void compare_known_runs(const CaseComparison& cases) {
     const bool is_new = !were.contains(seen.name);
     const std::uint64_t was = is_new ? unnamed : runs_with(before, seen.name);
     const double level = cases.levels.known / static_cast<double>(std::max(are.size(), now.known.size()));
-    if (!is_more_frequent({was, before.runs, before.seeds_per_start}, {seen.runs, now.runs, now.seeds_per_start}, level)) continue;
-    cases.regressed(about_known(seen.name) + "occurred in " + (is_new && was > 0 ? "at most " : "") + std::to_string(was) + " of " +
-                        counted(before.runs, "run") + " before, in " + std::to_string(seen.runs) + " of " + std::to_string(now.runs) +
-                        " now",
-                    {seen.first_seed});
+    const std::string text = about_known(seen.name) + "occurred in " + (is_new && was > 0 ? "at most " : "") + std::to_string(was) +
+                             " of " + counted(before.runs, "run") + " before, in " + std::to_string(seen.runs) + " of " +
+                             std::to_string(now.runs) + " now";
+    if (is_more_frequent({was, before.runs, before.seeds_per_start}, {seen.runs, now.runs, now.seeds_per_start}, level))
+      cases.regressed(text, {seen.first_seed});
+    else if (seen.runs * before.runs > was * now.runs)
+      cases.changed(text);
   }
 }
 

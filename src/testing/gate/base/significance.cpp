@@ -7,7 +7,8 @@
 //
 // Runs that share a cluster start may move together, so each start counts as one run. The usual 24 seeds have only three starts, which no
 // test could decide. With so few, the runs are tested, provided that the starts differ little, beside the runs or beside the growth.
-// Frequencies are compared with Fisher's exact test, as if all runs of a start had the same result.
+// Frequencies are compared with Fisher's exact test, as if all runs of a start had the same result. Here too, few starts
+// decide nothing. So the runs count if the base has less than one start's worth of them, and every start has some now.
 //
 // Tested by tests/testing/gate/false_alarms_test.cpp.
 #include "src/testing/gate/base/significance.hpp"
@@ -21,6 +22,8 @@
 
 namespace clio::gate {
 namespace {
+
+constexpr std::size_t kStartsMin = 3;
 
 double mean_of(const std::vector<double>& values) {
   return std::accumulate(values.begin(), values.end(), 0.0) / static_cast<double>(values.size());
@@ -73,7 +76,6 @@ bool have_grown(const std::vector<double>& values, const GrowthTest& test) {
 bool is_significant(const std::vector<Growth>& growths, const GrowthTest& test) {
   constexpr double kLevelOfFewStarts = 0.002;
   constexpr double kAlike = 1.8;  // three starts of independent runs differ more in 2 % of all gates
-  constexpr std::size_t kStartsMin = 3;
   std::vector<double> of_runs, of_starts;
   std::map<std::uint64_t, std::vector<double>> by_start;
   for (const Growth& growth : growths) {
@@ -87,11 +89,15 @@ bool is_significant(const std::vector<Growth>& growths, const GrowthTest& test) 
 }
 
 bool is_more_frequent(const Frequency& before, const Frequency& now, double level) {
-  const std::uint64_t group = std::max(before.seeds_per_start, now.seeds_per_start);
-  const auto starts = [&](std::uint64_t runs) { return static_cast<unsigned>((runs + group - 1) / group); };
-  const unsigned was = starts(before.runs), is = starts(now.runs), all = starts(before.of) + starts(now.of);
-  if (is == 0 || was >= starts(before.of) || is > starts(now.of)) return false;
-  return cdf(complement(boost::math::hypergeometric(was + is, starts(now.of), all), is - 1)) <= level;
+  const auto is_significant_in = [&](std::uint64_t group) {
+    const auto groups = [&](std::uint64_t runs) { return static_cast<unsigned>((runs + group - 1) / group); };
+    const unsigned was = groups(before.runs), is = groups(now.runs), all = groups(before.of) + groups(now.of);
+    if (is == 0 || was >= groups(before.of) || is > groups(now.of)) return false;
+    return cdf(complement(boost::math::hypergeometric(was + is, groups(now.of), all), is - 1)) <= level;
+  };
+  const std::uint64_t shared = std::max(before.seeds_per_start, now.seeds_per_start);
+  const bool is_in_every_start = now.of >= kStartsMin * shared && now.of - now.runs < shared;
+  return is_significant_in(shared) || (before.runs < shared && is_in_every_start && is_significant_in(1));
 }
 
 }  // namespace clio::gate

@@ -35,6 +35,14 @@ std::string_view type_of(const Check& check) {
 
 bool stopped_at_bug(const GateResult& result) { return result.interruption == kFirstFailure && exit_status_of(result) == ExitStatus::violated; }
 
+bool is_known_to_be_violated(const CaseResult& one, const Model* model) {
+  const auto is_excused = [&](const Model* violated) {
+    const auto shows = [&](const auto& excused) { return excused.first.starts_with(run::violation_of(*violated).what); };
+    return implies(*model, *violated) && std::ranges::any_of(one.known, [&](const KnownRuns& seen) { return std::ranges::any_of(seen.excused, shows); });
+  };
+  return contains(one.expect.keeps, model) && std::ranges::any_of(one.expect.keeps, is_excused);
+}
+
 /// The test that each bug has failed, by the bug's subject and identity.
 using FailedTests = std::map<std::pair<std::string, std::string>, std::string>;
 
@@ -54,11 +62,12 @@ std::string earlier_test(const CaseResult& one, const Check& check, FailedTests&
 
 std::string test_of(const GateResult& result, const CaseResult& one, const Check& check, FailedTests& failed_tests, JUnitCounts& counts) {
   ++counts.tests;
-  if (check.standing == CheckStanding::met) return junit_case(one.name, check.name, {}, {});
   const auto skipped = [&](const std::string& why) {
     ++counts.skipped;
     return junit_case(one.name, check.name, {}, junit_element("skipped", "", why));
   };
+  if (check.standing == CheckStanding::met)
+    return is_known_to_be_violated(one, check.model) ? skipped("a known failure violates this model") : junit_case(one.name, check.name, {}, {});
   const bool failed = check.standing == CheckStanding::failed;
   if (!failed && check.failures.empty() && stopped_at_bug(result)) return skipped(check.message);
   if (const std::string earlier = failed ? earlier_test(one, check, failed_tests) : ""; !earlier.empty())
