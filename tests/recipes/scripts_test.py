@@ -81,7 +81,7 @@ class Scripts(RecipeTest):
 
     def test_a_search_in_which_nothing_succeeds_is_no_pass(self):
         (self.folder / "silent.lua").write_text("protocol = { guarantees = { 'causal' } }\nfunction on_request() end")
-        self.assertIn("no write succeeds in any schedule", self.clio(3, "explore", "--protocol", "silent.lua"))
+        self.assertIn("operation 1 of c0 succeeds in no schedule", self.clio(3, "explore", "--protocol", "silent.lua"))
 
     def test_nodes_run_as_processes_and_a_mistake_ends_the_run(self):
         self.clio(0, "recipe", "copy", "lua-chain", "c")

@@ -29,7 +29,7 @@ TEST(ExploreJson, SaysWhetherTheSearchWasComplete) {
   const nlohmann::json whole = explored_as_json({"paxos", "--proposers", "1", "--crashes", "0", "--timeouts", "0"}, 0);
   EXPECT_EQ(whole["verdict"], "satisfied");
   EXPECT_EQ(whole["cut_by_steps"], false);
-  EXPECT_EQ(explored_as_json({"paxos", "--steps", "2"}, 0)["cut_by_steps"], true);
+  EXPECT_EQ(explored_as_json({"paxos", "--steps", "2"}, 3)["cut_by_steps"], true);
   const nlohmann::json stopped = explored_as_json({"paxos", "--memory", "1"}, 3);
   EXPECT_EQ(stopped["verdict"], "unknown");
   EXPECT_EQ(stopped["reason"], "the memory limit of 1 MiB was reached");

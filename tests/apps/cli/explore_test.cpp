@@ -88,7 +88,7 @@ TEST(ExploredSchedules, AreUnknownIfOneOperationNeverSucceeds) {
       kAtFirstNode + "if key == 1 then return redirect(request) end node.data[key] = value persist(key, value) reply(request)",
       {{kRead0}, {kWrite0, kWrite1}});
   EXPECT_EQ(explored.answer(), Answer::unknown);
-  EXPECT_TRUE(explored.reason.starts_with("operation 2 of c1, a write, succeeds in no schedule")) << explored.reason;
+  EXPECT_TRUE(explored.reason.starts_with("operation 2 of c1 succeeds in no schedule")) << explored.reason;
 }
 
 TEST(ExploredSchedules, HaveStepsThatAreReadAsTheyAreWritten) {

@@ -38,9 +38,8 @@ std::string never_answered(const store::Bounds& bounds, const store::Exploration
   for (std::size_t i = 0; i < bounds.clients.size(); ++i) {
     const auto place = static_cast<std::size_t>(std::ranges::find(search.succeeded[i], false) - search.succeeded[i].begin());
     if (place == bounds.clients[i].size()) continue;
-    return "operation " + std::to_string(place + 1) + " of c" + std::to_string(i) + ", a " +
-           std::string(name_of(bounds.clients[i][place].operation)) +
-           ", succeeds in no schedule; make sure that some node replies to it, or raise --timeouts or --steps";
+    return "operation " + std::to_string(place + 1) + " of c" + std::to_string(i) +
+           " succeeds in no schedule; make sure that some node replies to it, or raise --timeouts or --steps";
   }
   return {};
 }
