@@ -70,11 +70,11 @@ class BuiltInClient {
     request.id = next_id_++;
     request.client = client_id_;
     const auto silence = [&](const Response& so_far) { return rules_.silence_after(request, so_far); };
-    request.token = token_;
+    request.token = wall_time() < token_expiry_ ? token_ : kNoToken;
     Response response = send_request(api_, request, {addresses_, node}, left, silence);
     // With an error, a node that is behind may return its own, older token.
     if (response.token && rules_.interpret(request, response).meaning.value_or(Meaning::unknown) < Meaning::rejected)
-      token_ = *response.token;
+      token_ = *response.token, token_expiry_ = response.token_expiry;
     return response;
   }
 
@@ -205,6 +205,7 @@ class BuiltInClient {
   std::uint64_t next_id_ = 0;
   std::chrono::steady_clock::time_point end_;  ///< of the current operation
   std::string token_ = kNoToken;
+  WallTime token_expiry_ = WallTime::max();
   bool writer_has_served_ = false, has_other_object_ = false;
   Past past_ = Past::nothing;
 };

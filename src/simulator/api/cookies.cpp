@@ -8,6 +8,7 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <boost/algorithm/string/split.hpp>
 #include <boost/algorithm/string/trim.hpp>
+#include <cstdlib>
 #include <ctime>
 #include <optional>
 
@@ -16,17 +17,17 @@
 namespace clio::api {
 namespace {
 
-/// Reads the three forms of a date that servers send (section 5.1.1). Returns false for an invalid date, which has no effect.
-bool is_past(std::string date) {
+/// Reads the three forms of a date that servers send (section 5.1.1). An invalid date has no effect.
+std::optional<WallTime> time_of(std::string date) {
   constexpr int kYearZero = 1900, kFirstShortYear = 70, kCentury = 100;
   std::ranges::replace(date, '-', ' ');
   for (const char* const format : {"%a, %d %b %Y %T", "%a %b %d %T %Y"}) {
     std::tm time{};
     if (strptime(date.c_str(), format, &time) == nullptr) continue;
     if (const int year = time.tm_year + kYearZero; year < kCentury) time.tm_year = year < kFirstShortYear ? year + kCentury : year;
-    return timegm(&time) <= std::time(nullptr);
+    return WallTime(std::chrono::seconds(timegm(&time)));
   }
-  return false;
+  return std::nullopt;
 }
 
 std::pair<std::string, std::string> name_and_value(const std::string& text) {
@@ -41,17 +42,18 @@ std::optional<Cookie> parsed_cookie(const std::string& header) {
   const auto [name, value] = name_and_value(parts.front());
   if (name.empty() || !parts.front().contains('=')) return std::nullopt;
   Cookie cookie{name, value};
-  std::optional<bool> has_no_age_left;
+  constexpr long long kAgeMax = 1LL << 40;
+  std::optional<WallTime> end_of_age;
   for (std::size_t i = 1; i < parts.size(); ++i) {
     const auto [attribute, text] = name_and_value(parts[i]);
     const bool is_number = text.find_first_not_of("0123456789", text.starts_with('-') ? 1 : 0) == std::string::npos && !text.empty();
     if (boost::iequals(attribute, "Max-Age") && is_number)
-      has_no_age_left = text.starts_with('-') || text.find_first_not_of('0') == std::string::npos;
-    if (boost::iequals(attribute, "Expires")) cookie.has_expired = is_past(text);
+      end_of_age = wall_time() + std::chrono::seconds(std::clamp(std::strtoll(text.c_str(), nullptr, 10), 0LL, kAgeMax));
+    if (boost::iequals(attribute, "Expires")) cookie.expiry = time_of(text).value_or(cookie.expiry);
     if (boost::iequals(attribute, "Domain")) cookie.domain = boost::to_lower_copy(text.substr(text.starts_with('.') ? 1 : 0));
     if (boost::iequals(attribute, "Path")) cookie.path = text.starts_with('/') ? text : "";
   }
-  cookie.has_expired = has_no_age_left.value_or(cookie.has_expired);
+  cookie.expiry = end_of_age.value_or(cookie.expiry);
   return cookie;
 }
 

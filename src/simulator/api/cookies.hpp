@@ -12,8 +12,9 @@ namespace clio::api {
 struct Cookie {
   std::string name, value;
   std::string domain = {}, path = {};  ///< empty if the header does not set them
-  bool has_expired = false;            ///< the header deletes the cookie
+  WallTime expiry = WallTime::max();
 
+  [[nodiscard]] bool has_expired() const { return expiry <= wall_time(); }
   /// True if a request for this path would carry the cookie.
   [[nodiscard]] bool is_for(std::string_view request_path) const;
 };

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -10,6 +11,10 @@
 #include "src/simulator/api/request.hpp"
 
 namespace clio::api {
+
+/// In a simulated run, the client's wall clock is simulated too.
+using WallTime = std::chrono::sys_time<std::chrono::milliseconds>;
+[[nodiscard]] inline WallTime wall_time() { return std::chrono::floor<WallTime::duration>(std::chrono::system_clock::now()); }
 
 /// The maximum size of a response. The client stops reading at this size, and the operation's outcome is then unknown.
 inline constexpr std::size_t kResponseBytesMax = std::size_t{16} * 1024;
@@ -31,6 +36,7 @@ struct Response {
   std::string body = {};            ///< the HTTP body, the lines or the command's output, as received
   std::vector<std::pair<std::string, std::string>> headers = {};  ///< all HTTP headers, as names and values
   std::optional<std::string> token = {};  ///< the value of Api::token as JSON, unless it is absent or null; kNoToken for a deleted cookie
+  WallTime token_expiry = WallTime::max();
 
   [[nodiscard]] bool has_arrived() const { return state == State::unframed || state == State::framed; }
 };

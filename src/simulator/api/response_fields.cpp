@@ -65,19 +65,20 @@ std::vector<Field> members_and_headers(const Response& response) {
 
 /// Names of cookies are case-sensitive, but the requests may show how the token's cookie is spelt. Of several cookies with that name, a
 /// server reads the one with the longest path. Without a Path attribute, a path depends on the request, so the later cookie is taken.
-std::optional<std::string> token_in_cookies(const Response& response, const Api& api, Kind kind) {
+void take_token_from_cookies(Response& response, const Api& api, Kind kind) {
   const std::string request = template_for(api, kind), headers = joined(api.headers, "");
   const std::size_t begin = std::min(request.find('/'), request.size());
   const std::string path = request.substr(begin, request.find_first_of("? ", begin) - begin);
-  const auto rank = [&](const Cookie& cookie) { return std::tuple(cookie.is_for(path), !cookie.has_expired, cookie.path.size()); };
+  const auto rank = [&](const Cookie& cookie) { return std::tuple(cookie.is_for(path), !cookie.has_expired(), cookie.path.size()); };
   std::optional<Cookie> best;
   for (const Cookie& cookie : cookies_of(response)) {
     const bool is_token =
         cookie.name == api.token || (boost::iequals(cookie.name, api.token) && headers.contains(cookie.name + "={token}"));
     if (is_token && (!best || rank(cookie) >= rank(*best))) best = cookie;
   }
-  if (!best || (best->has_expired && !best->is_for(path))) return std::nullopt;
-  return best->has_expired ? kNoToken : nlohmann::json(best->value).dump();
+  if (!best || (best->has_expired() && !best->is_for(path))) return;
+  response.token = best->has_expired() ? kNoToken : nlohmann::json(best->value).dump();
+  response.token_expiry = best->expiry;
 }
 
 }  // namespace
@@ -85,7 +86,7 @@ std::optional<std::string> token_in_cookies(const Response& response, const Api&
 std::vector<Field> fields_of(const Response& response) {
   std::vector<Field> fields = members_and_headers(response);
   for (const Cookie& cookie : cookies_of(response)) {
-    if (!cookie.has_expired) fields.push_back({cookie.name, cookie.value, "Set-Cookie: " + cookie.name + "=" + cookie.value});
+    if (!cookie.has_expired()) fields.push_back({cookie.name, cookie.value, "Set-Cookie: " + cookie.name + "=" + cookie.value});
   }
   return fields;
 }
@@ -100,7 +101,7 @@ Response with_fields_set_aside(Response response, const Api& api, Kind kind) {
     erase_field(response.text, field.text);
     erase_field(response.without_errors, field.text);
   }
-  if (!response.token) response.token = token_in_cookies(response, api, kind);
+  if (!response.token) take_token_from_cookies(response, api, kind);
   return response;
 }
 

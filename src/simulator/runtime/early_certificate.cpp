@@ -12,7 +12,9 @@ constexpr std::size_t kSubjectLettersMax = 64;
 constexpr std::size_t kComplaintLettersMax = kSubjectLettersMax + 32;
 /// They count only after one of kSubjects.
 constexpr std::string_view kComplaints[] = {
-    "notyetvalid",          // OpenSSL, and with it Python and Node; Go and Java
+    "notyetvalid",          // OpenSSL, and with it Python and Node; Java
+    "timetzisbefore",       // Go: "current time 2023-11-14T22:13:20Z is before"
+    "timetisbefore",        // Go, in another time zone
     "notvalidyet",          // rustls
     "notyetactivated",      // GnuTLS
     "startsinthefuture",    // Mbed TLS
@@ -30,10 +32,12 @@ bool EarlyCertificateFinder::finds(std::string_view bytes) {
     if (byte >= 'A' && byte <= 'Z') letters_ += static_cast<char>(byte - 'A' + 'a');
   }
   const auto is_there = [this](std::string_view complaint) {
-    const std::size_t at = letters_.rfind(complaint);
-    if (at == std::string::npos) return false;
-    const std::string_view before = std::string_view(letters_).substr(0, at).substr(at - std::min(at, kSubjectLettersMax));
-    return std::ranges::any_of(kSubjects, [&](std::string_view subject) { return before.find(subject) != std::string_view::npos; });
+    for (std::size_t at = 0; (at = letters_.find(complaint, at)) != std::string::npos; ++at) {
+      const std::string_view before = std::string_view(letters_).substr(0, at).substr(at - std::min(at, kSubjectLettersMax));
+      if (before.ends_with("expiredoris")) continue;  // Go begins both of its errors like this
+      if (std::ranges::any_of(kSubjects, [&](std::string_view subject) { return before.contains(subject); })) return true;
+    }
+    return false;
   };
   return std::ranges::any_of(kComplaints, is_there);
 }

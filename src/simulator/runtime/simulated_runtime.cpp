@@ -25,6 +25,7 @@
 #include "src/simulator/runtime/stop_on_signal.hpp"
 #include "src/simulator/runtime/traffic_text.hpp"
 #include "src/simulator/swarm/same_past.hpp"
+#include "src/simulator/tracer/crash_stack.hpp"
 #include "src/simulator/tracer/simulator.hpp"
 #include "src/support/text/joined.hpp"
 
@@ -250,6 +251,7 @@ class SimulatedRuntime final : public Runtime {
       simulated.errors = stream(&State::errors);
       simulated.ended = [state = state_](int wait_status) {
         state->running = false;
+        state->signal = ending_of(wait_status).signal();
         call(state, &State::ended, ending_of(wait_status));
       };
       state_->child_crashed = std::move(command.child_crashed);
@@ -295,7 +297,8 @@ class SimulatedRuntime final : public Runtime {
     }
     bool stops_at_refusal() override {
       const std::optional<Refusal> refusal = last_refusal();
-      if (!refusal) return false;
+      const bool is_fault = tracer::is_signal_of_crash(state_->signal) && state_->signal != SIGABRT;  // abort() may report a failed call
+      if (!refusal || is_fault) return false;
       runtime_.note_limit(refusal->since);
       if (!runtime_.stopped_) runtime_.stopped_ = refusal->text, runtime_.reached_own_limit_ = true;
       return true;
@@ -312,7 +315,7 @@ class SimulatedRuntime final : public Runtime {
       std::vector<std::string> calls;
       tracer::Nanos since = runtime_.simulator_->now();
       for (const tracer::RefusedCall& call : runtime_.simulator_->refused_calls(id_)) {
-        if (!state_->running && runtime_.simulator_->now() - call.at > kJustBefore) continue;
+        if (!state_->running && (call.was_survived || runtime_.simulator_->now() - call.at > kJustBefore)) continue;
         calls.push_back(call.name + " (" + call.error + ")");
         since = std::min(since, call.at);
       }
@@ -327,6 +330,7 @@ class SimulatedRuntime final : public Runtime {
       std::function<void(const run::Ending&)> ended, child_crashed, part_ended;
       std::function<void(const tracer::DeadlySignal&)> signalled;
       bool running = true, wanted = true;
+      int signal = 0;  ///< the one that has killed the program
     };
 
     template <class Callback, class Argument>

@@ -2,6 +2,8 @@
 // fallback, if the child process that met it succeeds, or if the program takes a new request. A refused socket option is also
 // forgotten once the program uses the socket without it.
 //
+// Once the program has taken a new request after a refusal, no refusal of that kind explains an exit. It may still fail each request.
+//
 // A refusal is never forgotten if its thread dies of it. It is not even recorded if a restarted program meets it again while it starts.
 //
 // Tested by tests/simulator/tracer/refusals_test.cpp.
@@ -50,6 +52,13 @@ bool is_refusal(const Call& call, long error) {
   return call.is_unsupported() || error == ENOSYS || error == EOPNOTSUPP || error == EPROTONOSUPPORT;
 }
 
+int operation_of(const Call& call) {
+  const long number = call.number();
+  if (number == SYS_setsockopt || number == SYS_getsockopt) return call.integer(2);
+  if (number == SYS_ioctl || number == SYS_fcntl) return call.integer(1);
+  return number == SYS_prctl || number == SYS_socket ? call.integer(0) : 0;
+}
+
 }  // namespace
 
 void Refusals::follow_thread(const Call& call) {
@@ -79,8 +88,10 @@ void Refusals::after_call(const Call& call, Outcome outcome) {
   if (outcome.value < 0 && is_refusal(call, -outcome.value)) {
     const auto error = static_cast<int>(-outcome.value);
     const bool is_usual = !has_accepted_ && call.host().survived_at_start.contains({call.number(), error});
+    const Kind kind{call.number(), error, operation_of(call)};
+    first_.try_emplace(kind, call.now());
     if (!is_usual && latest_[call.number()].sequel != Sequel::ended)
-      latest_[call.number()] = {error, call.process().id, call.now(), call.integer(0), call.thread().id};
+      latest_[call.number()] = {kind, error, call.process().id, call.now(), call.integer(0), call.thread().id};
   }
   if (outcome.value > 0 && !latest_.empty() && transfers_data(call.number())) {
     std::erase_if(latest_, [&](const auto& entry) {
@@ -98,13 +109,17 @@ void Refusals::after_call(const Call& call, Outcome outcome) {
 }
 
 void Refusals::forget_before(Nanos time) {
+  survived_until_ = std::max(survived_until_, time);
   std::erase_if(latest_, [time](const auto& entry) { return entry.second.at < time && entry.second.sequel != Sequel::ended; });
 }
 
 std::vector<RefusedCall> Refusals::list() const {
   std::vector<RefusedCall> calls;
-  for (const auto& [number, refusal] : latest_)
-    calls.push_back({name_of_call(number), strerrorname_np(refusal.error), refusal.at, refusal.sequel == Sequel::ended});
+  for (const auto& [number, refusal] : latest_) {
+    const bool has_ended_thread = refusal.sequel == Sequel::ended;
+    calls.push_back({name_of_call(number), strerrorname_np(refusal.error), refusal.at, has_ended_thread,
+                     !has_ended_thread && first_.at(refusal.kind) < survived_until_});
+  }
   return calls;
 }
 

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <tuple>
 #include <vector>
 
 #include "src/simulator/tracer/call.hpp"
@@ -26,7 +27,11 @@ class Refusals {
   /// What the thread has done since the rejection.
   enum class Sequel : std::uint8_t { nothing, reported, ended, went_on };
 
+  /// The system call's number, its error, and the operation of a call such as ioctl(2).
+  using Kind = std::tuple<long, int, int>;
+
   struct Refusal {
+    Kind kind;
     int error = 0;
     int process = 0;
     Nanos at = 0;
@@ -38,6 +43,8 @@ class Refusals {
   void follow_thread(const Call& call);
 
   std::map<long, Refusal> latest_;  ///< the latest rejection of each system call number
+  std::map<Kind, Nanos> first_;     ///< when each kind was first rejected
+  Nanos survived_until_ = 0;
   bool has_accepted_ = false;
 };
 

@@ -150,6 +150,7 @@ struct RefusedCall {
   std::string name, error;        ///< for example "io_uring_setup" and "ENOSYS"
   Nanos at = 0;                   ///< the time of the latest failure
   bool has_ended_thread = false;  ///< its thread then wrote to standard error and ended, as after an uncaught exception
+  bool was_survived = false;      ///< the program has taken a new request after such a failure
 };
 
 /// Thrown when the run cannot start or continue. The message names the cause and says what to do.

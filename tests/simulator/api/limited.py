@@ -3,6 +3,7 @@
     limited.py QUIRKS PORT FOLDER [ARGUMENT...]     serves PUT /KEY/VALUE and GET /KEY on 127.0.0.1 for at most an hour
 """
 import os
+import signal
 import socket
 import sys
 import threading
@@ -35,6 +36,10 @@ def at_sixth_write():
         threading.Thread(target=refused).start()
     if "complains" in quirks:
         print("certificate is not yet valid", flush=True)
+    if "expired" in quirks:
+        print("x509: certificate has expired or is not yet valid: current time 2023-11-14T22:13:20Z is after 2020-01-01T00:00:00Z", flush=True)
+    if "faults" in quirks:
+        os.kill(os.getpid(), signal.SIGSEGV)
     if "gives-up" in quirks:
         sys.exit("giving up")
 
@@ -42,6 +47,8 @@ def at_sixth_write():
 def respond(key, value):
     global writes
     writes += bool(value)
+    if "always-survives" in quirks:
+        survive_refusal()
     if value and writes == 6:
         at_sixth_write()
     if writes > 6 and "stops" in quirks:
@@ -78,7 +85,8 @@ while time.monotonic() < end:
         body += " for " + query if "echoes" in quirks and body == "saved" else ""
         if "checks" in quirks and os.environ["DB_PASSWORD"] not in request:
             status, body = 401, "denied"
+        cookie = "Set-Cookie: c=fresh; Max-Age=1\r\n" if "cookie" in quirks and writes < 3 else ""
         try:
-            link.sendall(f"HTTP/1.1 {status} X\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
+            link.sendall(f"HTTP/1.1 {status} X\r\n{cookie}Content-Length: {len(body)}\r\n\r\n{body}".encode())
         except OSError:
             pass

@@ -67,11 +67,19 @@ class Limits(LimitedTest):
         self.gate(0, "long", api={**API, "unknown": ["the response is larger than 16 KiB"]})
 
     def test_other_bugs_are_still_reported(self):
-        for quirks in "survives,keeps-first", "exits,keeps-first", "long,keeps-first":
+        for quirks in "survives,keeps-first", "exits,keeps-first", "long,keeps-first", "expired,keeps-first":
             with self.subTest(quirks):
                 self.assertIn("linearizable is violated", self.gate(1, quirks))
+        self.assertIn("giving up", self.gate(1, "always-survives,gives-up"))
+        self.assertIn("signal 11", self.gate(1, "survives,faults"))
         self.assertIn("did not recover", self.gate(1, "survives,stops"))
         self.assertIn("corrupt log", self.gate(1, "survives-at-start,never-restarts", "crash,aimed=0,crash_for=100ms"))
+
+    def test_a_cookie_expires_by_the_clock_of_the_run(self):
+        self.gate(0, "cookie", api={**API, "token_field": "c", "headers": ["Cookie: c={token}"]}, settings={"ops": 60, "think": "500ms"})
+        requests = (self.saved_run() / "logs/n0-server.log").read_text().split("HTTP/1.1")
+        self.assertTrue(any("Cookie:" in request for request in requests))
+        self.assertFalse(any("Cookie:" in request for request in requests[-10:]))
 
 
 if __name__ == "__main__":

@@ -11,6 +11,7 @@ TEST(EarlyCertificate, IsFoundInTheWordsOfEachLibraryHoweverTheyAreSplit) {
            "[SSL: CERTIFICATE_VERIFY_FAILED] certificate verify failed: certificate is not yet valid (_ssl.c:992)",
            "  code: 'CERT_NOT_YET_VALID'",
            "x509: certificate has expired or is not yet valid: current time 2023-11-14T22:13:20Z is before 2025-01-01T00:00:00Z",
+           "x509: certificate has expired or is not yet valid: current time 2023-11-14T23:13:20+01:00 is before 2025-01-01T00:00:00Z",
            "java.security.cert.CertificateNotYetValidException",
            "PKIX path validation failed: java.security.cert.CertPathValidatorException: validity check failed",
            "javax.net.ssl.SSLHandshakeException: NotBefore: Wed Jan 01 00:00:00 UTC 2025",
@@ -29,7 +30,9 @@ TEST(EarlyCertificate, IsFoundInTheWordsOfEachLibraryHoweverTheyAreSplit) {
 }
 
 TEST(EarlyCertificate, IsNotFoundInOtherLines) {
-  for (const char* line : {"the lease is not yet valid", "certificate has expired", "notBefore=Jan  1 00:00:00 2025 GMT"})
+  for (const char* line :
+       {"the lease is not yet valid", "certificate has expired", "notBefore=Jan  1 00:00:00 2025 GMT",
+        "x509: certificate has expired or is not yet valid: current time 2023-11-14T22:13:20Z is after 2020-01-01T00:00:00Z"})
     EXPECT_FALSE(EarlyCertificateFinder().finds(line)) << line;
 }
 
