@@ -136,6 +136,7 @@ bool names_a_secret(std::string_view written) {
                                                              "apikey",   "masterauth", "authorization", "-auth"};
   std::string name = "-";
   for (const char c : written) name += c == '_' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  name.erase(name.find_last_not_of("0123456789-") + 1);  // as in password2
   if (written == "PWD" || name.find("-no-") != std::string::npos) return false;
   return name.ends_with("token") ||
          std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) { return name.ends_with(ending); });
@@ -154,6 +155,18 @@ std::size_t first_placeholder(std::string_view text) {
   std::size_t first = std::string_view::npos;
   for (const std::string_view beginning : kBeginnings) first = std::min(first, text.find(beginning));
   return first;
+}
+
+/// True if the value is unlikely to be a word, a name or a number that has nothing to do with the secret.
+bool is_distinctive(const std::string& value) {
+  return value.size() >= kUnnamedSecretMin && value.find_first_not_of("abcdefghijklmnopqrstuvwxyz ", 1) != std::string::npos &&
+         value.find_first_not_of("0123456789.") != std::string::npos;
+}
+
+/// True for a value such as that of `--auth none`.
+bool is_switch(std::string_view value) {
+  constexpr std::array<std::string_view, 9> kWords{"none", "true", "false", "yes", "no", "on", "off", "enabled", "disabled"};
+  return std::ranges::contains(kWords, value);
 }
 
 class SecretFinder {
@@ -189,6 +202,7 @@ class SecretFinder {
         search_header(word);
       const bool after_option = before.starts_with('-') && std::all_of(before.begin(), before.end(), is_in_setting_name);
       if (after_option && !text.starts_with("--") && (names_a_secret(before) || (redis_cli && before == "-a"))) hide(word, 0, text.size());
+      if (word.form == ShellText::Form::word && (before == "requirepass" || before == "masterauth")) hide(word, 0, text.size());
       if (curl && (before == "-b" || before == "--cookie") && text.find('=') != std::string::npos)
         hide(word, text.find('=') + 1, text.size());
       const bool user = before == "-u" || before == "--user" || text.starts_with("--user=");
@@ -213,10 +227,12 @@ class SecretFinder {
   std::vector<ShellText> strings_of_json(const ShellText& json) {
     const std::string_view text = json.text;
     std::vector<ShellText> strings;
-    bool is_secret = false;
-    for (std::size_t begin = 0, end = 0; (begin = text.find_first_of("\"0123456789}", end)) != std::string_view::npos;) {
-      if (text[begin] == '}') {
-        is_secret = false, end = begin + 1;
+    std::vector<std::string> names{""};  // of the members that enclose this place, the innermost last
+    for (std::size_t begin = 0, end = 0; (begin = text.find_first_of("\"0123456789{}", end)) != std::string_view::npos;) {
+      const bool is_secret = names_a_secret(names.back());
+      if (text[begin] == '{' || text[begin] == '}') {
+        names.resize(text[begin] == '{' ? names.size() + 1 : std::max(names.size() - 1, 1UZ));
+        end = begin + 1;
       } else if (text[begin] != '"') {
         end = std::min(text.find_first_not_of("0123456789", begin), text.size());
         if (is_secret && end - begin >= kUnnamedCodeMin) hide(json, begin, end);
@@ -225,13 +241,28 @@ class SecretFinder {
         const ShellText& string = strings.emplace_back(json_string_of(json.part(begin + 1, end, json.form)));
         const std::size_t next = text.find_first_not_of(" \t\r\n", ++end);
         if (next != std::string_view::npos && text[next] == ':') {
-          is_secret = names_a_secret(string.text);
-        } else if (is_secret) {
+          names.back() = string.text;
+        } else if (is_secret || (std::ranges::any_of(names, names_a_secret) && is_distinctive(string.text))) {
           hide(string.part(0, string.text.size(), ShellText::Form::word), 0, string.text.size());
+        } else if (std::ranges::contains(names, "files")) {
+          search_configuration(string);
         }
       }
     }
     return strings;
+  }
+
+  /// The lines "NAME VALUE" and "user NAME >PASSWORD" of a file in a server file.
+  void search_configuration(const ShellText& file) {
+    for (std::size_t begin = 0, end = 0; begin < file.text.size(); begin = end + 1) {
+      end = std::min(file.text.find('\n', begin), file.text.size());
+      const ShellText line = file.part(begin, end, ShellText::Form::word);
+      const std::vector<ShellText> words = shell_words_of(line);
+      const bool is_setting = words.size() == 2 && std::ranges::all_of(words[0].text, is_in_setting_name);
+      if (is_setting && names_a_secret(words[0].text)) hide(words[1], 0, words[1].text.size());
+      for (std::size_t at = 0; words[0].text == "user" && (at = line.text.find(" >", at)) != std::string::npos;)
+        at = hide(line, at + 2, unescaped_end(line.text, at + 2, " \t\r"));
+    }
   }
 
   void search_header(const ShellText& word) {
@@ -255,7 +286,8 @@ class SecretFinder {
     }
   }
 
-  /// name=value and "name": "value". `one_setting`: a setting that begins the word fills it, blanks included.
+  /// name=value, user[name]=value, "name": "value" and <name>value</name>. `one_setting`: a setting that begins the word fills it, blanks
+  /// included.
   void search_settings(const ShellText& word, bool one_setting) {
     const std::string_view text = word.text;
     for (std::size_t end = 0; end < text.size();) {
@@ -272,12 +304,15 @@ class SecretFinder {
   /// Hides the value that follows a name, if one does. Returns where the search goes on.
   std::size_t hide_value(const ShellText& word, std::size_t name, std::size_t name_end, bool fills_word) {
     const std::string_view text = word.text;
-    const std::size_t sign = text.find_first_not_of(" \t\n'\"", name_end);
+    const std::string_view rest = text.substr(name_end);
+    if (rest.starts_with('>') && rest.contains("</")) return hide(word, name_end + 1, text.find("</", name_end));
+    const std::size_t bracket = rest.starts_with("]=") ? 1 : rest.starts_with("%5D=") || rest.starts_with("%5d=") ? 3 : 0;
+    const std::size_t sign = text.find_first_not_of(" \t\n'\"", name_end + bracket);
     if (sign == std::string_view::npos || sign + 1 == text.size()) return name_end;
     const bool colon = text[sign] == ':' && (is_shell_quote(text[sign - 1]) || is_shell_blank(text[sign + 1]));  // not HOST:PORT
     const std::size_t begin = text.find_first_not_of(" \t\n", sign + 1);
     if ((text[sign] != '=' && !colon) || begin == std::string_view::npos) return name_end;
-    const bool in_query = name > 0 && (text[name - 1] == '?' || text[name - 1] == '&');
+    const bool in_query = bracket > 0 || (name > 0 && (text[name - 1] == '?' || text[name - 1] == '&'));
     if (in_query) return hide(word, begin, before_closing_quote(text, begin, unescaped_end(text, begin, "& \t\n")));
     if (fills_word) return hide(word, begin, text.size());
     if (is_shell_quote(text[begin])) return hide(word, begin + 1, unescaped_end(text, begin + 1, text.substr(begin, 1)));
@@ -286,9 +321,14 @@ class SecretFinder {
 
   /// Returns where the search goes on.
   std::size_t hide(const ShellText& word, std::size_t begin, std::size_t end) {
-    if (begin >= end || word.letters[begin].expands) return end;
-    if (word.form == ShellText::Form::json_string && (word.text[begin] == '$' || word.text[begin] == '`')) return end;
+    if (begin >= end) return end;
     std::string value = word.text.substr(begin, end - begin);
+    if (word.letters[begin].expands || (word.form == ShellText::Form::json_string && (value[0] == '$' || value[0] == '`'))) {
+      const std::size_t sign = value.find_first_of("-=}"), close = end_of_json(value, 1) - 1;  // ${NAME:-DEFAULT}
+      if (value.starts_with("${") && value[close] == '}' && sign < close) hide(word, begin + sign + 1, begin + close);
+      return end;
+    }
+    if (is_switch(value)) return end;
     for (const auto& [name, its_value] : variables_in(value)) values.push_back(its_value.value_or(""));
     // The search cannot always tell where a value ends. If it reaches a placeholder, the value has ended before, or is not constant.
     const std::size_t separator = value.find_first_of("&;,\\"), placeholder = first_placeholder(value);
@@ -307,12 +347,6 @@ class SecretFinder {
   }
 };
 
-/// True if the value is unlikely to be a word, a name or a number that has nothing to do with the secret.
-bool is_distinctive(const std::string& value) {
-  return value.size() >= kUnnamedSecretMin && value.find_first_not_of("abcdefghijklmnopqrstuvwxyz ", 1) != std::string::npos &&
-         value.find_first_not_of("0123456789.") != std::string::npos;
-}
-
 /// A secret that is a number does not occur in a longer number or in a key such as k99999. So Clio's own keys and values stay readable.
 bool is_part_of_number(std::string_view text, std::size_t begin, std::size_t size) {
   const auto is_digit = [&](std::size_t at) { return at < text.size() && std::isdigit(static_cast<unsigned char>(text[at])) != 0; };
@@ -321,13 +355,28 @@ bool is_part_of_number(std::string_view text, std::size_t begin, std::size_t siz
   return is_digit(begin + size) || (begin > 0 && !follows_escape && (is_digit(begin - 1) || text[begin - 1] == 'k'));
 }
 
+/// Hiding a part of a placeholder, or an ordinary word in the name of a field, would break a rule and reveal the secret.
+bool is_part_of_name(std::string_view text, std::size_t begin, std::size_t size) {
+  const bool is_ordinary = text.substr(begin, size).find_first_not_of("abcdefghijklmnopqrstuvwxyz") == std::string_view::npos;
+  std::size_t end = begin + size;
+  if (!std::ranges::all_of(text.substr(begin, size), is_in_setting_name)) return false;
+  while (begin > 0 && is_in_setting_name(text[begin - 1])) --begin;
+  while (end < text.size() && is_in_setting_name(text[end])) ++end;
+  const std::string_view rest = text.substr(end);
+  if (begin > 0 && rest.starts_with('}') && first_placeholder(text.substr(begin - 1, end - begin + 2)) == 0) return true;
+  const std::string_view before = text.substr(0, begin);
+  const bool begins_member = before.ends_with("{\"") || before.ends_with(",\"") || before.ends_with(", \"");
+  return is_ordinary && ((begins_member && rest.starts_with("\":")) || rest.starts_with('='));
+}
+
 /// Marks each occurrence of the value. A long message or log line may also have been cut in the middle of it.
 void mark_occurrences(std::string_view text, std::string_view value, std::vector<bool>& hidden) {
   for (std::size_t begin = 0; (begin = text.find(value.substr(0, kUnnamedSecretMin), begin)) != std::string_view::npos; ++begin) {
     const std::string_view rest = text.substr(begin);
     const auto size = static_cast<std::size_t>(std::mismatch(value.begin(), value.end(), rest.begin(), rest.end()).first - value.begin());
     const bool is_there = size == value.size() || size == rest.size() || rest.substr(size).starts_with("...");
-    if (is_there && !is_part_of_number(text, begin, size)) std::fill_n(hidden.begin() + static_cast<std::ptrdiff_t>(begin), size, true);
+    if (is_there && !is_part_of_number(text, begin, size) && !is_part_of_name(text, begin, size))
+      std::fill_n(hidden.begin() + static_cast<std::ptrdiff_t>(begin), size, true);
   }
 }
 

@@ -93,6 +93,8 @@ TestDescription without_passwords(TestDescription test) {
   const Secrets secrets = secrets_in_texts(test);
   if (auto* const servers = std::get_if<ServersToRun>(&test.what)) servers->at = urls_without_passwords(servers->at);
   edit_texts(test, [&](const std::string&, TextForm form, std::string& text) { text = text_without(secrets, form, text); });
+  for (KnownFailure& entry : test.expect.known)
+    entry.log = Secrets::of_pattern(entry.log).hidden_in_pattern(secrets.hidden_in_pattern(entry.log));
   return test;
 }
 

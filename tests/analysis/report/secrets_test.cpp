@@ -45,6 +45,14 @@ TEST(SecretsOfCommands, AreHiddenHoweverTheyAreWritten) {
       {"REDISCLI_AUTH=hunter2 client redis://:hunter2@db", "REDISCLI_AUTH=*** client redis://:***@db"},
       {"client --password 'hun ter2' --api-key=abc --port 1", "client --password '***' --api-key=*** --port 1"},
       {"sh -c 'redis-cli -a hunter2 get k0' -o {out}", "sh -c 'redis-cli -a *** get k0' -o {out}"},
+      {"PUT /k?user%5Bpassword%5D=hunter2&a=1 user[password]=hunter2&b=2", "PUT /k?user%5Bpassword%5D=***&a=1 user[password]=***&b=2"},
+      {"server --password ${PW:-hunter2} --token=\"${A-${B:-abc}}\"", "server --password ${PW:-***} --token=\"${A-${B:-***}}\""},
+      {"PUT /k <a><password>hunter2</password></a>", "PUT /k <a><password>***</password></a>"},
+      {R"({"password2":"a","secret":{"v":"hunter2","as":"text"},"v":"hunter3"})",
+       R"({"password2":"***","secret":{"v":"***","as":"text"},"v":"hunter3"})"},
+      {R"({"files":{"a":["port 1","requirepass a","user b on >c >d ~*"],"b":"auth none\npassword \"e f\""},"rule":"token expired"})",
+       R"({"files":{"a":["port 1","requirepass ***","user b on >*** >*** ~*"],"b":"auth none\npassword \"***\""},"rule":"token expired"})"},
+      {"echo masterauth hunter2 >>redis.conf", "echo masterauth *** >>redis.conf"},
       {"etcdctl --user root:hunter2", "etcdctl --user root:***"},
       {"curl -H 'Authorization: Bearer hunter2' x", "curl -H 'Authorization: ***' x"},
       {R"(client '{"password": "hunter2", "a": 1}')", R"(client '{"password": "***", "a": 1}')"},
@@ -66,7 +74,7 @@ TEST(SecretsOfCommands, LeaveOtherCommandsAlone) {
   for (const char* command :
        {"", "redis --wait 1", "python3 client.py http://auth:8080/token -a b", "psql --no-password db", "client --password-file pw.txt",
         "postgres --connection 'passfile=/x user=me'", "PGPASSWORD=$PW client --password \"$(cat pw)\" \"password='$PW'\"",
-        "client --password", "client 'password=", "client \\"}) {
+        "server --auth none --use-token true --password ${PW}", "client --password", "client 'password=", "client \\"}) {
     EXPECT_TRUE(Secrets(command).empty()) << command;
     EXPECT_EQ(Secrets(command).command(), command);
   }
@@ -83,6 +91,12 @@ TEST(SecretsOfCommands, AreFoundInTheMembersAndCommandsOfAServerFile) {
 TEST(SecretsOfCommands, LeaveLongerNumbersAndKeysAlone) {
   const Secrets secrets("client --password 100000");
   EXPECT_EQ(secrets.hidden_in("731000001 k100000 100000 a%20100000 731100000"), "731000001 k100000 *** a%20*** 731100000");
+}
+
+TEST(SecretsOfCommands, LeavePlaceholdersAndNamesOfFieldsAlone) {
+  const Secrets secrets("GET /k?password=value&token=client_id");
+  EXPECT_EQ(secrets.hidden_in(R"({"value":"{value64}"} value={client_id})"), R"({"value":"{value64}"} value={client_id})");
+  EXPECT_EQ(secrets.hidden_in(R"(bad login "value": password=value)"), R"(bad login "***": password=***)");
 }
 
 TEST(SecretsOfCommands, AreHiddenInOtherTextsOfATestUnlessTheyAreOrdinaryWords) {

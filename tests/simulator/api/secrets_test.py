@@ -14,9 +14,10 @@ from try_test import CLIO, HERE
 # The syntaxes of docs/deployments.md, with % in place of the secret.
 IN_COMMANDS = ["--password %", "--api-key=%", "DB_TOKEN=%", "'user=me password=% db=x'", "db://me:%@host/d", "'http://host/?api_key=%&a=1'",
                "--user me:%", "redis-cli -a %", "curl -b sid=%", "-H 'X-Key: %'", """'{"secret": "%"}'""", r'''"{\"a\": {\"passwd\": \"%\"}}"''',
-               "sh -c 'client --token %'", "-d 'password=%&user=me'"]
+               "sh -c 'client --token %'", "--password ${UNSET:-%}", "-d 'password=%&user=me'"]
 IN_REQUESTS = ["?api_key=%", "?a=1&access_token=%&b={key}", " password=%&key={key}", ' {"user": "me", "password": "%"}', ' [{"a": {"secret": "%"}}]',
-               ' {"dsn": "db://me:%@host/d"}', " password: %"]
+               ' {"dsn": "db://me:%@host/d"}', " password: %", "?user%5Bpassword%5D=%", " user[password]=%&a=1", ' {"secret": {"v": "%"}}',
+               " <password2>%</password2>"]
 IN_HEADERS = ["Authorization: Bearer %", "Cookie: a=1; sid=%", "X-Key: %-{key}"]
 IN_PATTERNS = ["password=%", "db://me:%@host", "secret: %"]
 COMMAND_FIELDS, PATTERN_FIELDS = {"server", "first_server", "finally", "client", "command"}, {"fail_on", "agree", "never_falls", "leader", "advice"}
@@ -29,7 +30,7 @@ class PlantedSecrets(LimitedTest):
 
     def plant(self, syntax):
         self.planted.append("".join(self.random.choices(string.ascii_letters, k=9)) + "7x")
-        return syntax.replace("%", self.planted[-1])
+        return re.sub("%(?!5[BD])", self.planted[-1], syntax)
 
     def arguments(self):
         """A server logs its arguments. The last one repeats a secret without its name."""
@@ -64,12 +65,15 @@ class PlantedSecrets(LimitedTest):
                            "finally": {"check": "true" + self.arguments()}, "fail_on": [self.plant(syntax) for syntax in IN_PATTERNS],
                            "agree": [self.plant("/(a) (b) password=%/")], "never_falls": [self.plant("/([0-9]+) secret=%/")],
                            "leader": self.plant(self.random.choice(IN_PATTERNS)), "advice": "See " + self.plant(self.random.choice(IN_PATTERNS))}
+                subject["known"] = [{"name": "#1", "log": self.plant("password=%")}, {"name": "#2", "log": f"login with {subject['server'].split()[-1]} failed"}]
                 self.assert_replays_without_secrets(self.run_gate(1, subject))
 
     def test_a_gate_with_a_server_file_and_a_client(self):
         client = r"""sed -u '/"write"/s/.*"id": *\([0-9]*\).*/{"id": \1, "status": "ok"}/; t; s/.*"id": *\([0-9]*\).*/{"id": \1, "status": "ok", "value": null}/'"""
         servers = {"processes": [{"command": server("none") + " {login} {password}" + self.arguments()}], "environment": {"DB_PASSWORD": self.plant("%")},
                    "choices": {"login": ["none", self.plant("--password %")], "password": ["none"]}}
+        servers["processes"][0]["files"] = {"a.conf": [self.plant(line) for line in ("requirepass %", "masterauth %", "user app on >% ~*")]}
+        servers["processes"][0]["command"] = "cat {folder}/a.conf; " + servers["processes"][0]["command"]
         (self.folder / "servers.json").write_text(json.dumps(servers))
         subject = {"server_file": "servers.json", "choose": {"password": self.plant("%")}, "client": "echo" + self.arguments() + " >&2; " + client}
         self.assert_replays_without_secrets(self.run_gate(1, subject, seeds={"count": 2}), "servers.json")
@@ -98,6 +102,7 @@ class PlantedSecrets(LimitedTest):
                               "--read", f'GET /{{key}} {{"password": "{self.planted[0]}"}}', "--acknowledged", "200 saved for api_key=" + self.planted[0])
         variables = dict(zip(["CLIO_SECRET", "CLIO_SECRET_2", "CLIO_HEADER_X_KEY"], self.planted, strict=True))
         self.assertEqual(set(re.findall(r"CLIO_[A-Z_0-9]+", said)), set(variables))
+        self.assertIn("--token {env.CLIO_SECRET_2}", said)
         self.assertIn("CLIO_HEADER_X_KEY is not set", self.run_command(2, CLIO, "gate", "clio-try.json"))
         self.enterContext(mock.patch.dict(os.environ, variables))
         said += self.run_command(1, CLIO, "gate", "clio-try.json", "--shrink", "1")
@@ -115,6 +120,18 @@ class PlantedSecrets(LimitedTest):
                                       "--write", API["write"] + self.plant(write), "--read", API["read"] + self.plant(read),
                                       "--leader", self.plant("password=%"), "--unknown", self.plant("401 secret: %"))
                 self.assert_no_secret(said)
+
+    def test_try_leaves_placeholders_and_switches_alone(self):
+        said = self.try_store(0, server("none") + " --auth none", "--write", API["write"] + "?password=value", "--read", API["read"])
+        self.assertEqual(set(re.findall(r"CLIO_[A-Z_0-9]+", said)), {"CLIO_SECRET"})
+
+    def test_a_known_entry_with_a_secret_equals_that_of_the_base(self):
+        subject = {"server": server("none"), "api": API, "known": [{"name": "#1", "log": self.plant("password=%")}]}
+        self.run_gate(0, subject)
+        (self.folder / "base.json").write_text((self.folder / "clio-gate/latest/result.json").read_text())
+        said = self.run_command(0, CLIO, "gate", "gate.json", "--jobs", "1", "--base", "base.json")
+        self.assertNotIn('a "known" entry', said)
+        self.assert_no_secret(said, "gate.json")
 
     def test_a_numeric_secret_leaves_generated_values_alone(self):
         self.run_gate(0, {"server": server("none"), "api": {**API, "headers": ["X-Timeout-Ms: 100000"]}})

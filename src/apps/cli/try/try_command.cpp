@@ -193,7 +193,7 @@ class TryCommand final : public Command {
       return ExitStatus::undecided;
     }
     api_ = probed->api;
-    variables_ = move_secrets_to_environment(gate_, api_, probed->secrets);
+    with_variables_ = move_secrets_to_environment(gate_, api_, probed->secrets);
     gate_.operations = probed->operations;
     gate_.warm_up = probed->warm_up;
     console.out << rules_text(api_);
@@ -306,11 +306,12 @@ class TryCommand final : public Command {
     if (one.faults == kWithoutFaults && one.grades.contains(run::Grade::violated))
       console.out << wrapped(weaker_models_text(one), kWidth, "") << "\n";
     console.out << "The test and its response rules are saved. To run it in CI: " << printable(gate_command()) << "\n";
-    if (!variables_.empty()) {
+    if (!with_variables_.empty()) {
       const std::string advice =
-          "The saved test refers to variables in place of your secrets. To run or replay it, put each header's whole value, or each "
-          "password as you typed it, into ";
-      console.out << wrapped(advice + listed(variables_) + ".", kWidth, "") << "\n";
+          "The saved test refers to variables in place of your secrets. To run or replay it, set each variable to the text that it "
+          "replaces here, exactly as you typed it:";
+      console.out << wrapped(advice, kWidth, "") << "\n";
+      for (const std::string& text : with_variables_) console.out << "  " << printable(text) << "\n";
     }
     return status;
   }
@@ -319,8 +320,8 @@ class TryCommand final : public Command {
   ComposeOptions compose_;
   api::Api api_;
   std::string protocol_ = "http", readers_, save_;
-  std::string path_;                    ///< of the saved gate
-  std::vector<std::string> variables_;  ///< in which the saved gate expects secrets
+  std::string path_;                         ///< of the saved gate
+  std::vector<std::string> with_variables_;  ///< the texts of the saved gate in which variables replace secrets
   api::Hints hints_;
   std::optional<int> shrink_seconds_;
   LimitOptions limits_;

@@ -78,12 +78,14 @@ std::vector<std::string> move_secrets_to_environment(TriedGate& gate, api::Api& 
   for (auto& [meaning, rules] : api.rules) {
     for (std::string& rule : rules) rule = secrets.hidden_in_pattern(of_requests.hidden_in(rule), placeholder_for);
   }
-  std::vector<std::string> names;
-  for (const auto& [name, value] : variables) {
-    setenv(name.c_str(), value.c_str(), 1);
-    names.push_back(name);
+  for (const auto& [name, value] : variables) setenv(name.c_str(), value.c_str(), 1);
+  std::vector<std::string> places;
+  const nlohmann::ordered_json texts = nlohmann::ordered_json::parse(gate_text(gate, api))["subjects"][0].flatten();
+  for (const nlohmann::ordered_json& text : texts) {
+    const auto is_new = [&](const auto& variable) { return variables.contains(variable.first); };
+    if (text.is_string() && std::ranges::any_of(variables_in(text.get<std::string>()), is_new)) places.push_back(text.get<std::string>());
   }
-  return names;
+  return places;
 }
 
 std::string save_gate(const std::string& text, const std::string& path) {

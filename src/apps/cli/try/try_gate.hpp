@@ -28,8 +28,8 @@ struct TriedGate : FieldValues {
 
 [[nodiscard]] std::string gate_text(const TriedGate& gate, const api::Api& api);
 
-/// Replaces the test's secrets by {env.NAME}, and sets these variables in this process. Returns their names. `secrets` are those of the
-/// options, which other texts may repeat.
+/// Replaces the test's secrets by {env.NAME}, and sets these variables in this process. Returns the texts that now contain them.
+/// `secrets` are those of the options, which other texts may repeat.
 [[nodiscard]] std::vector<std::string> move_secrets_to_environment(TriedGate& gate, api::Api& api, const Secrets& secrets);
 
 /// Writes `text` to `path`, and returns the file's name. If `path` is empty, tries clio-try.json, clio-try-2.json and so on. An existing
