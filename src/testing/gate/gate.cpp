@@ -20,6 +20,7 @@
 
 #include "base/files/temporary.hpp"
 #include "checker/support/ordered_work.hpp"
+#include "src/testing/gate/base/base_secrets.hpp"
 #include "src/testing/gate/results/checks.hpp"
 #include "src/testing/gate/client_doubts.hpp"
 #include "src/testing/gate/results/evidence.hpp"
@@ -165,7 +166,7 @@ class Gate {
   void finish(const SaveRun& save = {}) {
     for (CaseResult& known : result_.cases) known.complaints = complaints_of(known);
     result_.elapsed_ms = static_cast<std::uint64_t>(std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - start_).count()) + elapsed_elsewhere_;
-    if (options_.base != nullptr) compare_to_base(result_, *options_.base, {}, save);
+    if (options_.base != nullptr) compare_to_base(result_, without_secrets(*options_.base, config_), {}, save);
   }
   [[nodiscard]] int signal() const { return options_.stop == nullptr ? 0 : options_.stop->load(); }
   /// The time counts from the first call after the signal.

@@ -4,6 +4,7 @@
 
 #include <functional>
 
+#include "src/testing/gate/base/base_secrets.hpp"
 #include "tests/testing/gate/made_result.hpp"
 
 namespace clio::gate {
@@ -245,6 +246,19 @@ TEST(Compare, OnlyListsTheFiguresOfASwarmThatGeneratesOtherRuns) {
   EXPECT_TRUE(fails(nothing));
   EXPECT_FALSE(fails([](CaseResult& one) { one.scale_us = 500'000; }));
   EXPECT_FALSE(fails([](CaseResult& one) { one.expect.keeps.push_back(&kCausal); }));
+}
+
+TEST(Compare, NeitherQuotesNorComparesASecretThatTheBaseHasLeaked) {
+  const Config config = read_config(R"({"clio_gate": 1, "subjects": [{"name": "s", "server": "kv --password Zq1aaa111", "client": "c",
+      "keeps": ["sequential"], "fail_on": ["login with Zq1aaa111"]}]})").value();
+  CaseResult leaked = blank_result(config.cases.front());
+  leaked.expect = config.cases.front().expect;
+  leaked.description["server"] = "old-kv --password Zq1aaa111";
+  GateResult result = gate_of({blank_result(config.cases.front())});
+  compare_to_base(result, without_secrets(gate_of({leaked}), config));
+  EXPECT_EQ(result.weakenings, Sentences{});
+  EXPECT_TRUE(result_json(result).contains("old-kv --password ***"));
+  EXPECT_FALSE(result_json(result).contains("Zq1aaa111"));
 }
 
 TEST(Compare, SavesTheRunThatGotWorstAndNamesItsFolder) {
