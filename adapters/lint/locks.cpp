@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "adapters/names/names.hpp"
@@ -15,31 +16,69 @@
 namespace clio {
 namespace {
 
-/// The integer in a field with a name such as "fence" or "lock_token".
-std::optional<std::int64_t> named_token(const Value& object) {
-  std::optional<std::int64_t> token;
-  object.each_member([&](const std::string& name, const Value& member) {
-    const std::string word = names::plain_word(name);
-    const bool is_token = word.find("fenc") != std::string::npos || word.find("token") != std::string::npos;
-    if (is_token && member.as_int() != nullptr) token = *member.as_int();
-  });
-  return token;
+struct LockToken {
+  std::pair<std::int64_t, std::string> rank;  ///< a negative integer, or else the number of digits and the digits
+  Value value;
+};
+using LockTokens = std::map<OpId, LockToken>;
+
+/// A token is an integer of any size, also in a string.
+void add_if_token(LockTokens& tokens, OpId op, const Value& value) {
+  if (value.as_int() != nullptr && *value.as_int() < 0) return void(tokens.emplace(op, LockToken{{*value.as_int(), ""}, value}));
+  std::string digits = value.as_string() != nullptr ? *value.as_string() : value.to_json();
+  if (digits.empty() || digits.find_first_not_of("0123456789") != std::string::npos) return;
+  digits.erase(0, digits.find_first_not_of('0'));
+  tokens.emplace(op, LockToken{{static_cast<std::int64_t>(digits.size()), digits}, value});
 }
 
-/// A bare result is no token if it repeats the argument, or if it is 0 or 1 in a log that has no other result.
-std::map<OpId, std::int64_t> tokens_of_acquires(const History& locks, const History& calls) {
-  std::map<OpId, std::int64_t> named, bare;
+/// Returns the numbers of each field with a name such as "fence" or "lock_token", or else the bare results that do not repeat the argument.
+/// A constant, such as a status code, is no token.
+std::map<std::string, LockTokens> tokens_of_acquires(const History& locks, const History& calls) {
+  std::map<std::string, LockTokens> fields;
   for (const OpId op : all_operations(locks)) {
     if (locks.kind(op) != Kind::acquire || locks.status(op) != Status::ok) continue;
     const Value request = calls.value_at(calls.expected(op)), result = calls.value_at(calls.value(op));
-    for (const Value* holder : {&result, &request}) {
-      if (const std::optional<std::int64_t> token = named_token(*holder)) named.emplace(op, *token);
-    }
+    const auto add_named = [&](const std::string& name, const Value& member) {
+      const std::string word = names::plain_word(name);
+      if (word.find("fenc") != std::string::npos || word.find("token") != std::string::npos) add_if_token(fields[word], op, member);
+    };
+    result.each_member(add_named);
+    request.each_member(add_named);
     const Value* const argument = request.member("value");
-    if (result.as_int() != nullptr && (argument == nullptr || *argument != result)) bare.emplace(op, *result.as_int());
+    if (argument == nullptr || *argument != result) add_if_token(fields[""], op, result);
   }
-  const auto is_code = [&](const auto& entry) { return entry.second == bare.begin()->second && (entry.second == 0 || entry.second == 1); };
-  return !named.empty() || std::all_of(bare.begin(), bare.end(), is_code) ? named : bare;
+  std::erase_if(fields, [](const auto& field) {
+    const LockTokens& tokens = field.second;
+    return std::all_of(tokens.begin(), tokens.end(), [&](const auto& one) { return one.second.rank == tokens.begin()->second.rank; });
+  });
+  if (fields.size() > 1) fields.erase("");
+  return fields;
+}
+
+/// A process releases a lock only after its acquire has returned. So acquires return in the order of their grants, whenever they were
+/// called.
+std::optional<FallingToken> first_fall(const History& locks, const LockTokens& tokens) {
+  enum class Step : std::uint8_t { compare, remember };  // acquires that return at the same time are not compared
+  std::vector<std::tuple<Time, Step, OpId>> steps;
+  for (const auto& entry : tokens) {
+    const OpId op = entry.first;
+    for (const Step step : {Step::compare, Step::remember})
+      steps.emplace_back(locks.timed() ? locks.response(op) : static_cast<Time>(index(op)), step, op);
+  }
+  std::sort(steps.begin(), steps.end());
+  std::map<KeyId, OpId> highest;
+  for (const auto& [time, step, op] : steps) {
+    const auto known = highest.find(locks.key(op));
+    const LockToken& token = tokens.at(op);
+    if (known == highest.end() || token.rank > tokens.at(known->second).rank) {
+      if (step == Step::remember) highest[locks.key(op)] = op;
+      continue;
+    }
+    const LockToken& earlier = tokens.at(known->second);
+    const bool is_reentry = token.rank == earlier.rank && locks.process(op) == locks.process(known->second);
+    if (step == Step::compare && !is_reentry) return FallingToken{op, token.value, earlier.value};
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -58,24 +97,8 @@ OpId first_reentry(const BaseRelations& relations) {
 
 std::optional<FallingToken> first_falling_token(const History& locks, const History& calls) {
   if (locks.size() != calls.size()) return std::nullopt;
-  const std::map<OpId, std::int64_t> tokens = tokens_of_acquires(locks, calls);
-  enum class Event : std::uint8_t { call, response };
-  std::vector<std::tuple<Time, Event, OpId>> events;
-  for (const auto& [op, token] : tokens) {
-    const auto position = static_cast<Time>(index(op));
-    events.emplace_back(locks.timed() ? locks.call(op) : position, Event::call, op);
-    events.emplace_back(locks.timed() ? locks.response(op) : position, Event::response, op);
-  }
-  std::sort(events.begin(), events.end());
-  std::map<KeyId, OpId> highest;  // of the acquires that have returned
-  for (const auto& [time, event, op] : events) {
-    const auto known = highest.find(locks.key(op));
-    if (known == highest.end() || tokens.at(op) > tokens.at(known->second)) {
-      if (event == Event::response) highest[locks.key(op)] = op;
-      continue;
-    }
-    const bool is_reentry = tokens.at(op) == tokens.at(known->second) && locks.process(op) == locks.process(known->second);
-    if (event == Event::call && !is_reentry) return FallingToken{op, tokens.at(op), tokens.at(known->second)};
+  for (const auto& [field, tokens] : tokens_of_acquires(locks, calls)) {
+    if (std::optional<FallingToken> fall = first_fall(locks, tokens)) return fall;
   }
   return std::nullopt;
 }

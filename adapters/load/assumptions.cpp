@@ -36,6 +36,15 @@ History with_later_commits(const History& history) {
   return retold(history, all_operations(history), history.header(), commit_later).history;
 }
 
+/// False if a script gets results or fields from a log that the built-in object interprets or ignores.
+bool have_same_calls(const History& one, const History& other) {
+  const auto operations = all_operations(one);
+  return one.size() == other.size() && std::all_of(operations.begin(), operations.end(), [&](OpId op) {
+           return one.status(op) == other.status(op) && one.value_at(one.value(op)) == other.value_at(other.value(op)) &&
+                  one.value_at(one.expected(op)) == other.value_at(other.expected(op));
+         });
+}
+
 class Questioner {
  public:
   /// Precondition: options.asked is set.
@@ -74,8 +83,14 @@ class Questioner {
     if (again == kNoOp) return std::nullopt;
     const HistoryOrErrors reentrant = native::as_calls(history_, shipped_object("reentrant-mutex"));
     if (reentrant && !may_be_excused_by(*reentrant)) return std::nullopt;
-    return InputError{history_.line(again), "found an acquire by a process that already holds the lock." +
-                                                object_if("the lock is reentrant", "reentrant-mutex") + object_if("it is not", "mutex")};
+    const LoadedOrErrors direct = read_with_script("reentrant-mutex");
+    const std::string advice = direct && reentrant && have_same_calls(direct->history, *reentrant)
+                                   ? object_if("the lock is reentrant", "reentrant-mutex")
+                                   : table::choice(
+                                         "If the lock is reentrant, drop the results and flags with 'clio convert --object mutex', and "
+                                         "check the output with --object reentrant-mutex");
+    return InputError{history_.line(again),
+                      "found an acquire by a process that already holds the lock." + advice + object_if("it is not", "mutex")};
   }
 
   /// The built-in mutex drops what an acquire returned, but any script keeps it.

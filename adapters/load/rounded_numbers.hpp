@@ -9,7 +9,7 @@
 namespace clio {
 
 /// Returns an error if the texts of a history contain two different numbers that became one value, because a double keeps only 15 to 17
-/// digits. Cost: one search for decimal points. Further passes are needed only if a number has more digits than that.
+/// digits. Cost: one look at every 16th byte. Further passes are needed only if a number has more digits than that.
 [[nodiscard]] std::optional<InputError> numbers_rounded_alike(std::span<const std::string_view> texts, const History& history,
                                                               const ReadOptions& options);
 

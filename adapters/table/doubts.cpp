@@ -44,7 +44,8 @@ Reading reading_as(const Doubt& doubt, Doubt::Meaning meaning) {
 Mapping Doubt::mapping(Meaning meaning) const {
   const std::string clio = std::array{"unknown", "ok", "no", "fail"}.at(static_cast<std::size_t>(meaning));
   const std::string in_column = column + ":" + (is_rest ? std::string(WordRule::kAnyWord) : word);
-  const bool is_name = !is_rest && (word.front() | 0x20) >= 'a' && (word.front() | 0x20) <= 'z';  // a number may be a value elsewhere
+  const bool is_name =
+      !is_rest && !word.empty() && (word.front() | 0x20) >= 'a' && (word.front() | 0x20) <= 'z';  // a number may be a value elsewhere
   if (assumed() == Meaning::unknown) return {{clio, is_name ? word : in_column}};
   Mapping entries;
   for (const std::string& operation : operations) entries.emplace_back(operation + "." + clio, in_column);

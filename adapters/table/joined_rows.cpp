@@ -6,6 +6,7 @@
 #include "adapters/table/joined_rows.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <utility>
 
@@ -28,20 +29,25 @@ std::size_t column_with(Field field, const std::vector<std::string>& columns, co
   return static_cast<std::size_t>(found - columns.begin());
 }
 
-/// True if one program may have written both sets of fields. It may omit any field but the process, the operation and the times.
+/// True unless the two sets of fields name the data differently, or give rows another structure. Any other field may be an extra.
 bool are_from_one_writer(const std::vector<std::string>& one, const std::vector<std::string>& other, const names::Names& names) {
-  std::map<Field, std::pair<std::set<std::string>, std::set<std::string>>> spellings;
-  for (const std::string& name : one) spellings[names.field(name).value_or(Field::ignore)].first.insert(name);
-  for (const std::string& name : other) spellings[names.field(name).value_or(Field::ignore)].second.insert(name);
-  spellings.erase(Field::ignore);
-  return std::all_of(spellings.begin(), spellings.end(), [](const auto& entry) {
-    const auto& [a, b] = entry.second;
-    for (const Field always :
-         {Field::process, Field::op, Field::type, Field::key, Field::call, Field::response, Field::time, Field::duration}) {
-      if (entry.first == always) return a == b;
-    }
-    return std::includes(a.begin(), a.end(), b.begin(), b.end()) || std::includes(b.begin(), b.end(), a.begin(), a.end());
-  });
+  const auto is_in = [&](const std::vector<std::string>& columns, Field field) {
+    return column_with(field, columns, names) < columns.size();
+  };
+  const auto is_shared = [&](Field field) {
+    const auto has_name = [&](const std::string& name) {
+      return names.field(name) == field && std::count(other.begin(), other.end(), name) != 0;
+    };
+    return std::any_of(one.begin(), one.end(), has_name);
+  };
+  const auto is_alike = [&](Field field) { return is_shared(field) || (!is_in(one, field) && !is_in(other, field)); };
+  for (const Field field : {Field::value, Field::result, Field::expected}) {
+    if (is_in(one, field) && is_in(other, field) && !is_shared(field)) return false;
+  }
+  const std::array structure{Field::process, Field::op, Field::key, Field::call, Field::response};
+  if (!std::all_of(structure.begin(), structure.end(), is_alike)) return false;
+  const bool has_intervals = is_shared(Field::op) && is_shared(Field::call) && is_shared(Field::response);
+  return has_intervals || (is_alike(Field::type) && is_alike(Field::time) && is_alike(Field::duration));
 }
 
 }  // namespace

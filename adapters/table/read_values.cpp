@@ -103,6 +103,11 @@ std::string TableReader::read_found(Operation& row, Field answer) {
   const bool may_be_zero_value = presence_ && cell(answer).text == "0" && said_.empty();
   if (may_be_zero_value && !has_found(cell(answer)) && columns_[presence_->column].words.size() == 1)
     return ask_about_blank_flag(row.kind, presence_->column);
+  if (presence_ && presence_->column < cells_.size() && said_.empty() && !columns_.has(Field::status) && columns_.errors().empty()) {
+    const Cell& flag = cells_[presence_->column];
+    const bool may_have_timed_out = flag.type != Cell::Type::missing && is_blank(flag) && is_blank(cell(answer));
+    if (may_have_timed_out) doubt(row, presence_->column, Doubt::Place::other, fact::error_text);
+  }
   if (has_found(cell(answer)) == false) {
     row.value = builder_.value(absent_);
     if (!given(answer) || cell(answer).text == "0" || cell(answer).text == "-1") return {};

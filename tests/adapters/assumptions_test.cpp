@@ -24,7 +24,8 @@ std::string jepsen_grants(const std::vector<std::string>& tokens, const std::str
 }
 
 TEST(Assumptions, TokensThatDoNotIncreaseGetNoPass) {
-  for (const auto& tokens : std::vector<std::vector<std::string>>{{"7", "9", "5"}, {"7", "7"}, {"{:fence 1}", "{:client 4, :fence 1}"}}) {
+  for (const auto& tokens : std::vector<std::vector<std::string>>{
+           {"7", "9", "5"}, {"6", "7", "7"}, {"{:fence 2}", "{:client 4, :fence 1}"}, {R"("10")", R"("9")"}}) {
     EXPECT_TRUE(answer_to(jepsen_grants(tokens)).says("fencing tokens")) << tokens.back();
     EXPECT_EQ(answer_to(jepsen_grants(tokens), typed_options("", "mutex")).verdict, "satisfied");
   }
@@ -32,11 +33,16 @@ TEST(Assumptions, TokensThatDoNotIncreaseGetNoPass) {
     const std::string table = "client,op,key," + column + ",start,end\na,lock,m,7,0,1\na,unlock,m,,2,3\n";
     EXPECT_TRUE(answer_to(table + "b,lock,m,5,4,5\n").says("returned 5 after an earlier acquire had returned 7")) << column;
     EXPECT_EQ(answer_to(table + "b,lock,m,8,4,5\nb,lock,other,5,6,7\n").verdict, "satisfied") << column;
+    EXPECT_TRUE(answer_to(table + "b,lock,m,5,0,5\n").says("fencing tokens")) << column << ": b waited for the lock";
+    EXPECT_EQ(answer_to(table + "b,lock,m,7,4,5\n").verdict, "satisfied") << column << " is a constant";
+    const std::string huge = table + "b,lock,m,18446744073709551000,4,5\nb,unlock,m,,6,7\n";
+    EXPECT_TRUE(answer_to(huge + "a,lock,m,18446744073709550000,8,9\n").says("fencing tokens")) << column;
   }
 }
 
 TEST(Assumptions, OtherResultsOfAnAcquireAreNotTokens) {
-  for (const auto& results : std::vector<std::vector<std::string>>{{"1", "1"}, {"true", "true"}, {"2", "3"}})
+  for (const auto& results :
+       std::vector<std::vector<std::string>>{{"1", "1"}, {"200", "200"}, {"true", "true"}, {"2", "3"}, {R"("9")", R"("10")"}})
     EXPECT_EQ(answer_to(jepsen_grants(results)).verdict, "satisfied") << results.back();
   EXPECT_EQ(answer_to(jepsen_grants({"4", "4"}, "4")).verdict, "satisfied") << "the name of the lock";
 }
@@ -47,6 +53,8 @@ TEST(Assumptions, AReentrantLockIsNotAccused) {
   EXPECT_EQ(answer_to(nested, typed_options("", "reentrant-mutex")).verdict, "satisfied");
   EXPECT_EQ(answer_to(nested, typed_options("", "mutex")).verdict, "violated");
   EXPECT_EQ(answer_to(nested + "b,lock,m,6,7\n").verdict, "violated") << "a still holds it";
+  for (const std::string field : {"success,start,end\na,lock,m,true,0,1\na,lock,m,true", "result,start,end\na,lock,m,9,0,1\na,lock,m,9"})
+    EXPECT_TRUE(answer_to("client,op,key," + field + ",2,3\n").says("clio convert --object mutex")) << "the script would misread " << field;
 }
 
 TEST(Assumptions, ATransactionMayHaveCommittedAfterItsLastStatement) {
@@ -76,6 +84,13 @@ TEST(Assumptions, AnEmptyFlagIsNotFalse) {
             "asks: satisfied violated");
   EXPECT_EQ(verdicts_of_readings("client,op,key,value,found,start,end\na,put,x,0,,0,1\na,get,x,0,True,2,3\nb,get,x,0,,4,5\n"),
             "asks: satisfied violated satisfied");
+  const std::string found = "client,op,key,value,found,start,end\na,put,x,u,,0,1\na,get,x,u,True,2,3\n";
+  EXPECT_TRUE(verdicts_of_readings(found + "b,get,x,,,4,1004\n").starts_with("asks: satisfied violated"));
+  EXPECT_EQ(verdicts_of_readings(found + "b,get,y,,,4,5\n"), "satisfied") << "under both readings";
+  EXPECT_TRUE(verdicts_of_readings(R"({"client":0,"op":"put","key":"x","value":1,"start":0,"end":1}
+{"client":0,"op":"get","key":"x","value":1,"found":true,"start":2,"end":3}
+{"client":1,"op":"get","key":"x","value":null,"found":null,"start":4,"end":1004})")
+                  .starts_with("asks: satisfied violated"));
 }
 
 TEST(Assumptions, DifferentNumbersNeverBecomeOneValue) {
@@ -92,10 +107,21 @@ TEST(Assumptions, DifferentNumbersNeverBecomeOneValue) {
     };
     EXPECT_EQ(verdict("10.000000000000000001", "10.000000000000000002"), "rounded");
     EXPECT_EQ(verdict("10", "1.0000000000000000001e1"), "rounded");
+    EXPECT_EQ(verdict("10000000000000000001e-18", "10000000000000000002e-18"), "rounded");
+    EXPECT_EQ(verdict("0.3", "0.29999999999999999"), "satisfied") << "two ways to print one double";
     EXPECT_EQ(verdict("1.100000000000000000001", "1.200000000000000000001"), "violated");
     EXPECT_EQ(verdict("10.000000000000000000", "10"), "satisfied");
     EXPECT_EQ(verdict(R"("10.000000000000000001")", R"("10.000000000000000002")"), "violated");
   }
+}
+
+TEST(Assumptions, LongNumeralsMatterOnlyInTheirOwnColumns) {
+  EXPECT_EQ(answer_to(R"({"client":0,"op":"put","key":"x","value":3,"start":2.5,"end":3.0000000000000001})").verdict, "satisfied");
+  EXPECT_EQ(answer_to("client,op,key,value,start,end\na,put,x,3,2.5,3.0000000000000001\n").verdict, "satisfied");
+  const std::string log = R"({"client":0,"op":"put","key":"x","value":10.000000000000000001,"start":0,"end":1}
+{"client":0,"op":"get","key":"x","value":10.000000000000000002,"start":2,"end":3})";
+  EXPECT_TRUE(answer_to(log, typed_options("loose=key")).says("rounded to a double"));
+  EXPECT_EQ(answer_to(log, typed_options("loose=value")).verdict, "satisfied");
 }
 
 TEST(Assumptions, CommonLogsAreReadOrGetAdviceThatWorks) {

@@ -23,6 +23,8 @@
 #include "adapters/table/joined_rows.hpp"
 #include "adapters/versions/version_text.hpp"
 #include "base/files/input_text.hpp"
+#include "base/text/digits.hpp"
+#include "base/text/look_alike.hpp"
 #include "base/text/shell_word.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
@@ -157,6 +159,40 @@ void require_same_spellings(const std::vector<JoinedFile>& files) {
   }
 }
 
+/// The text that a string may stand for: 1 for Python's b'1' in CSV, and 7 for the key 007.
+std::optional<std::string> usual_spelling(const Value& word, bool is_key, const Format& format) {
+  if (word.as_string() == nullptr) return std::nullopt;
+  if (const auto bytes = in_python_bytes(*word.as_string()); bytes && format.id == "csv") return std::string(*bytes);
+  std::int64_t integer = 0;
+  return is_key && !word.as_string()->empty() && is_integer(*word.as_string(), integer) ? std::optional(std::to_string(integer))
+                                                                                        : std::nullopt;
+}
+
+/// Refuses a key or a value that one table spells in an unusual way, and another file differently.
+void require_same_words(const std::vector<JoinedFile>& files, bool of_keys) {
+  const auto each_word = [&](const auto& use) {
+    for (const JoinedFile& file : files) {
+      const History& history = file.history;
+      for (std::size_t i = 0; i < (of_keys ? history.key_count() : history.size()); ++i) {
+        const Value word = of_keys ? history.key_name(id_at<KeyId>(i)) : history.value_at(history.value(id_at<OpId>(i)));
+        use(file, word, file.format->id == "csv" || file.format->id == "json" ? usual_spelling(word, of_keys, *file.format) : std::nullopt);
+      }
+    }
+  };
+  std::map<std::string, std::pair<Value, const JoinedFile*>> unusual;
+  each_word([&](const JoinedFile& file, const Value& word, const std::optional<std::string>& usual) {
+    if (usual) unusual.try_emplace(*usual, word, &file);
+  });
+  if (unusual.empty()) return;
+  each_word([&](const JoinedFile& file, const Value& word, const std::optional<std::string>& usual) {
+    const auto other = unusual.find(usual.value_or(word.as_string() != nullptr ? *word.as_string() : word.to_json()));
+    if (other == unusual.end() || other->second.first == word || other->second.second == &file) return;
+    throw CannotJoin("found " + other->second.first.to_json() + " in " + other->second.second->path + ", but " + word.to_json() + " in " +
+                     file.path + ". These may be two spellings of the same " + (of_keys ? "key" : "value") +
+                     ". Add --columns exact=COLUMN if they are different, or loose=COLUMN if they are the same");
+  });
+}
+
 void require_exact_numbers(const std::vector<JoinedFile>& files, const History& joined_history, const ReadOptions& reading) {
   std::vector<InputText> inputs;
   for (const JoinedFile& file : files) {
@@ -270,6 +306,12 @@ class Joiner {
 
   [[nodiscard]] History history(const ReadOptions& reading) {
     if (!reading.columns.contains("loose")) require_same_spellings(files_);
+    const names::Names known(reading);
+    const std::vector<std::string> settled = known.spelled_columns();
+    for (const bool of_keys : {true, false}) {
+      const auto settles = [&](const std::string& column) { return (known.field(column) == names::Field::key) == of_keys; };
+      if (std::none_of(settled.begin(), settled.end(), settles)) require_same_words(files_, of_keys);
+    }
     const Header& first = files_.front().history.header();
     HistoryBuilder builder(Header{.object = first.object, .initial = first.initial, .initial_of = first.initial_of, .user = first.user});
     builder.set_timed(timed_);

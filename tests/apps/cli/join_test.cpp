@@ -62,6 +62,8 @@ TEST_F(JoinedLogs, FollowTheRulesOfTheirConcatenation) {
   };
   const std::vector<Case> cases{
       {{R"("write","value":0)", R"("read","value":0,"found":true)"}, {R"("read","value":0)"}, 1},
+      {{R"("write","value":0)", R"("read","value":0,"found":true)"}, {R"("read","value":0)", R"("write","value":3,"duration":5)"}, 1},
+      {{R"("write","value":0)", R"("read","value":0,"found":true)"}, {R"("read","value":0)", R"("write","value":3,"type":"x")"}, 1},
       {{R"("write","value":5)", R"("read","value":5,"exists":true)", R"("delete")"}, {R"("read","value":0)"}, 0},
       {{R"("add","value":1)", R"("add","value":-1)"}, {R"("read","value":0)"}, 0},
       {{R"("write","value":1)", R"("cas","expected":1,"value":2,"swapped":true)"}, {R"("cas","expected":7,"value":8)"}, 0},
@@ -94,6 +96,16 @@ TEST_F(JoinedLogs, RaiseTheQuestionsOfOneFile) {
   EXPECT_EQ(join("strict-serializable", ann, bob, {"--columns", "commits=included"}), 1) << said_;
   const std::string writer = folder_.write("w.jsonl", R"({"process":0,"op":"write","key":"k","value":0.30000000000000001})");
   EXPECT_EQ(join("sequential", writer, folder_.write("r.jsonl", R"({"process":1,"op":"read","key":"k","value":0.3})")), 2) << said_;
+}
+
+TEST_F(JoinedLogs, NeedAWordOnSpellingsThatDiffer) {
+  const std::string padded = table("a.csv", "a,write,007,1,0,1\n"), plain = table("b.csv", "b,read,7,,2,3\n");
+  EXPECT_EQ(join("linearizable", padded, plain), 2) << said_;
+  EXPECT_EQ(join("linearizable", padded, plain, {"--columns", "loose=key", "--join-times", "shared"}), 1) << said_;
+  const std::string writer = table("c.csv", "a,write,x,1,0,1\n"), bytes = table("d.csv", "b,read,x,b'1',2,3\n");
+  EXPECT_EQ(join("linearizable", writer, bytes), 2) << said_;
+  EXPECT_TRUE(said("two spellings")) << said_;
+  EXPECT_EQ(join("linearizable", writer, bytes, {"--columns", "loose=value", "--join-times", "shared"}), 0) << said_;
 }
 
 TEST_F(JoinedLogs, KeepTheirAnnotations) {

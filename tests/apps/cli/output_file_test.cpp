@@ -165,6 +165,12 @@ TEST_F(OutputFiles, ConvertReplacesOtherContentOnlyByForce) {
   EXPECT_EQ(text_of(tuesday), text_of(folder_ / "out.csv"));
 }
 
+TEST_F(OutputFiles, ConvertAsksWhatTheOutputWouldHide) {
+  const std::string locks = folder_.write("locks.csv", "client,op,key,token,start,end\na,lock,m,9,0,1\na,unlock,m,,2,3\nb,lock,m,5,4,5\n");
+  EXPECT_EQ(run_clio({"convert", locks, folder_ / "locks.jsonl"}).status, 2);
+  EXPECT_EQ(run_clio({"convert", "--object", "mutex", locks, folder_ / "locks.jsonl"}).status, 0);
+}
+
 TEST_F(OutputFiles, RecordAndExploreReplaceOnlyTheirOwnOutput) {
   const std::string source = folder_.write("server.py", "print('hello')\n");
   const auto record = [&](const std::string& option, const std::string& file, const std::string& seed) {

@@ -12,6 +12,7 @@
 #include <ostream>
 #include <span>
 
+#include "base/files/compressed.hpp"
 #include "checker/support/assert.hpp"
 #include "src/analysis/report/anomaly_rows.hpp"
 #include "src/apps/cli/check/certificate_limits.hpp"
@@ -345,7 +346,7 @@ class CheckCommand final : public Command {
   }
 
   [[nodiscard]] AnomalyRows::Form form_of_anomalies() const {
-    const std::string extension = CLI::detail::to_lower(std::filesystem::path(anomalies_).extension().string());
+    const std::string extension = CLI::detail::to_lower(std::filesystem::path(without_compression(anomalies_)).extension().string());
     return extension == ".csv" ? AnomalyRows::Form::csv : AnomalyRows::Form::json_lines;
   }
 

@@ -4,6 +4,9 @@
 #include <fstream>
 #include <ostream>
 
+#include "adapters/load/assumptions.hpp"
+#include "adapters/table/doubts.hpp"
+#include "base/files/input_text.hpp"
 #include "src/apps/cli/command.hpp"
 #include "src/apps/cli/help/help.hpp"
 #include "src/apps/cli/options/options.hpp"
@@ -84,7 +87,7 @@ class ConvertCommand final : public Command {
     Outputs outputs(console, {in_, input_.columns()});
     OutputFile& out = outputs.open({"OUT", out_});
     progress.engine()->phase = "reading";
-    const Result<Loaded, std::vector<InputError>> loaded = load(in_, from, input_.read_options());
+    const Result<Loaded, std::vector<InputError>> loaded = load_without_open_questions(from);
     progress.engine()->phase = "writing";
     progress.clear();
     if (!loaded) {
@@ -113,6 +116,29 @@ class ConvertCommand final : public Command {
   }
 
  private:
+  /// The output no longer shows what the input left open, such as its tokens, so this asks what a check of any model would ask.
+  [[nodiscard]] LoadedOrErrors load_without_open_questions(const Format* from) const {
+    std::error_code unknown;
+    std::optional<Result<InputText, InputError>> piped;  // a pipe can be read only once
+    if (in_ == "-" || std::filesystem::is_other(in_, unknown)) piped.emplace(in_ == "-" ? InputText::standard_input() : InputText::file(in_));
+    const ReadAgain read = [&](const ReadOptions& options) -> LoadedOrErrors {
+      if (!piped) return load(in_, from, options);
+      if (!*piped) return Unexpected(std::vector{piped->error()});
+      if (from == nullptr) return load_bytes(in_, (*piped)->text(), options);
+      HistoryOrErrors history = read_text(*from, (*piped)->text(), options);
+      if (!history) return Unexpected(std::move(history).error());
+      return Loaded{std::move(history).value(), from};
+    };
+    ReadOptions options = input_.read_options();
+    options.file = in_;
+    LoadedOrErrors loaded = read(options);
+    std::vector<table::Doubt> weighed;
+    options.doubts = &weighed;
+    options.asked = ReadOptions::Asked();
+    if (const auto question = loaded ? question_about_assumptions(*loaded, options, read) : std::nullopt) return Unexpected(std::vector{*question});
+    return loaded;
+  }
+
   /// True if writing OUT loses nothing.
   [[nodiscard]] bool may_replace(const History& history, const Format& to) const {
     const bool is_stream = out_ == "-" || (out_.starts_with("/dev/") && !out_.starts_with("/dev/shm/"));
