@@ -1,7 +1,7 @@
 // Linearizability is local only if real time contains session order. If a process's operations touch, each key may have a linearization
 // although no order of all keys exists. Deciding that is NP-hard: if all times are equal, it is sequential consistency. So the keys'
 // orders are first merged with session order, which proves a linearization. If that fails, registers are checked for a cycle of edges that
-// every linearization must contain. Searches of bounded length come last, and if they fail too, the answer is unknown.
+// every linearization must contain. Searches within the limits come last, and if they fail too, the answer is unknown.
 //
 // A *cluster* is a write and the reads that can have no other source (Gibbons and Korach 1997). The clusters of a key do not interleave.
 // So if one operation of cluster A precedes one of cluster B, in real time or in session order, then all of A precedes the write of B.
@@ -37,9 +37,10 @@ namespace clio {
 namespace {
 
 constexpr std::size_t kForcedOrderBytes = 80;  // for each operation
+constexpr std::uint64_t kShortTurnsInLongTurn = 32;
 constexpr const char* kNotMerged =
     "each key is linearizable, but many times are equal, and Clio found no order of all keys that keeps each process's order; use a finer "
-    "clock, log all operations to one file as they return, or check strict-serializable, which searches without a limit";
+    "clock, log all operations to one file as they return, or set a timeout, which the search then uses in full";
 constexpr Time kBeforeAllCalls = std::numeric_limits<Time>::min();
 
 /// Counts the writes of a key that real time allows as the source of a read.
@@ -299,13 +300,22 @@ bool holds_in_order_of_file(const BaseRelations& relations, Budget& budget) {
 }
 
 /// Only the search for sources respects a version order.
-Finding search_across_keys(const BaseRelations& relations, std::span<const OpId> by_key, Budget& budget) {
+Finding search_across_keys(const BaseRelations& relations, std::span<const OpId> by_key, Budget& budget, bool is_last_attempt) {
   const History& history = relations.history();
   if (!history.header().version_order && holds_in_order_of_file(relations, budget)) return Finding::satisfied({});
+  const auto by_sources = [&](Budget& turn) {
+    return TransactionalEngine(relations, UnknownCas::found_expected).decide_from_sources(kStrictSerializable, turn);
+  };
+  const auto by_specification = [&](const std::vector<std::uint32_t>& hint, Budget& turn) {
+    return decide_by_specification(relations, transactional::keys_in_use(relations), {.real_time = true, .deadlines = hint}, turn);
+  };
+  const bool has_limit = budget.limits().time || budget.limits().search_time || budget.limits().search_steps != 0;
+  Budget long_turn(budget, kShortTurnsInLongTurn * short_turn(relations.participant_count()));
+  Budget& last_turn = has_limit ? budget : long_turn;
   Finding finding;
   if (reads_have_sources(history.object())) {
     Budget turn(budget, short_turn(relations.participant_count()));
-    finding = TransactionalEngine(relations, UnknownCas::found_expected).decide_from_sources(kStrictSerializable, turn);
+    finding = by_sources(is_last_attempt && history.header().version_order ? last_turn : turn);
     if (finding.answer != Answer::unknown || history.header().version_order) return finding;
   }
   std::vector<std::uint32_t> places(history.size());
@@ -313,10 +323,12 @@ Finding search_across_keys(const BaseRelations& relations, std::span<const OpId>
   for (const OpId op : merged_order(history, by_key)) places[index(op)] = place++;
   for (const std::vector<std::uint32_t>& hint : {places, linearizable::likely_times(relations)}) {
     Budget turn(budget, short_turn(relations.participant_count()));
-    finding = decide_by_specification(relations, transactional::keys_in_use(relations), {.real_time = true, .deadlines = hint}, turn);
-    if (finding.answer != Answer::unknown) break;
+    finding = by_specification(hint, turn);
+    if (finding.answer != Answer::unknown) return finding;
   }
-  return finding;
+  if (!is_last_attempt) return finding;
+  budget.begin_search();
+  return reads_have_sources(history.object()) ? by_sources(last_turn) : by_specification(places, last_turn);
 }
 
 }  // namespace
@@ -326,7 +338,7 @@ bool keys_may_conflict(const BaseRelations& relations) {
   return history.timed() && !relations.gaps() && !history.header().only_real_time && !Inference(relations).one_key();
 }
 
-Finding check_across_keys(const BaseRelations& relations, Finding by_key, Budget& budget) {
+Finding check_across_keys(const BaseRelations& relations, Finding by_key, Budget& budget, bool is_last_attempt) {
   if (by_key.answer != Answer::satisfied || !keys_may_conflict(relations)) return by_key;
   {
     const Reservation reservation(budget, kForcedOrderBytes * relations.history().size());
@@ -336,7 +348,7 @@ Finding check_across_keys(const BaseRelations& relations, Finding by_key, Budget
     if (relations.history().object() == Object::register_) cycle = ForcedOrder(relations, by_key.witness).cycle();
     if (!cycle.empty()) return Finding::violated("cycle across keys", with_possible_sources(relations, std::move(cycle)));
   }
-  Finding whole = search_across_keys(relations, by_key.witness, budget);
+  Finding whole = search_across_keys(relations, by_key.witness, budget, is_last_attempt);
   if (whole.answer == Answer::satisfied) return by_key;
   if (whole.answer == Answer::violated) return whole;
   return Finding::unknown(std::move(whole.engine), budget.spent_now() ? budget.reason() : kNotMerged);

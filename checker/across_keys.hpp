@@ -8,7 +8,8 @@ namespace clio {
 [[nodiscard]] bool keys_may_conflict(const BaseRelations& relations);
 
 /// Completes a finding of the check of each key. Returns `by_key` if some linearization of all keys preserves session order, a violation if
-/// none does, and unknown if it cannot tell. Cost: O(n), and searches of bounded length if the keys' orders cannot be merged.
-[[nodiscard]] Finding check_across_keys(const BaseRelations& relations, Finding by_key, Budget& budget);
+/// none does, and unknown if it cannot tell. Cost: O(n), and searches of bounded length if the keys' orders cannot be merged. The last
+/// attempt at a model then searches until the budget is spent, unless the budget has no limit.
+[[nodiscard]] Finding check_across_keys(const BaseRelations& relations, Finding by_key, Budget& budget, bool is_last_attempt = false);
 
 }  // namespace clio

@@ -185,7 +185,8 @@ Finding Schedule::search_for_a_turn(const Model& model, std::uint64_t steps, Bud
 
 Finding Schedule::attempt(const Model& model, Stage stage, Budget& budget) {
   const History& history = relations_->history();
-  if (model == kLinearizable && asked(model)) return check_across_keys(*relations_, by_engine(model, stage, budget), budget);
+  if (model == kLinearizable && asked(model))
+    return check_across_keys(*relations_, by_engine(model, stage, budget), budget, ends(model, stage));
   if (!history.header().reads_in_time || model.needs_times) return by_engine(model, stage, budget);
   if (const OpId early = history.object() == Object::register_ ? kNoOp : first_early_read(*relations_).read; early != kNoOp) {
     std::vector<OpId> core(relations_->on_key(history.key(early)).begin(), relations_->on_key(history.key(early)).end());

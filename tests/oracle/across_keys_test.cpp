@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -105,6 +106,30 @@ TEST(AcrossKeys, ALongCorrectLogWithACoarseClockPasses) {
     if (step) plan.steps.emplace_back(*step).response = 50;
   }
   EXPECT_EQ(check(history_of(plan), kLinearizable).answer, Answer::satisfied);
+}
+
+/// Like that log, but on registers whose values repeat, and listed process by process. Only the last, long search finds its order.
+TEST(AcrossKeys, TheLastSearchUsesTheCallersLimit) {
+  Dice dice(0xAC07);
+  Plan plan{.object = Object::register_, .timed = true, .steps = {}};
+  std::array<int, 8> values{};
+  std::array<Time, 8> last{};
+  for (Time moment = 0; moment < 4'000; ++moment) {
+    const std::size_t process = dice.below(last.size()), key = dice.below(values.size());
+    const bool writes = values.at(key) == 0 || dice.chance(50);
+    if (writes) values.at(key) = 1 + static_cast<int>(dice.below(5));
+    plan.steps.push_back({.process = static_cast<int>(process),
+                          .key = static_cast<int>(key),
+                          .value = values.at(key),
+                          .call = last.at(process),
+                          .response = moment / 20});
+    plan.steps.back().kind = writes ? Kind::write : Kind::read;
+    last.at(process) = moment / 20;
+  }
+  std::stable_sort(plan.steps.begin(), plan.steps.end(), [](const Step& a, const Step& b) { return a.process < b.process; });
+  CheckOptions options;
+  options.limits.search_time = std::chrono::seconds(60);
+  EXPECT_EQ(check(history_of(plan), kLinearizable, options).answer, Answer::satisfied);
 }
 
 /// Two processes each update a key, and then miss the other's update.
