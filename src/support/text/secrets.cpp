@@ -166,7 +166,7 @@ bool is_distinctive(const std::string& value) {
 /// True for a value such as that of `--auth none`.
 bool is_switch(std::string_view value) {
   constexpr std::array<std::string_view, 9> kWords{"none", "true", "false", "yes", "no", "on", "off", "enabled", "disabled"};
-  return std::ranges::contains(kWords, value);
+  return std::find(std::begin(kWords), std::end(kWords), value) != std::end(kWords);
 }
 
 class SecretFinder {
@@ -242,9 +242,9 @@ class SecretFinder {
         const std::size_t next = text.find_first_not_of(" \t\r\n", ++end);
         if (next != std::string_view::npos && text[next] == ':') {
           names.back() = string.text;
-        } else if (is_secret || (std::ranges::any_of(names, names_a_secret) && is_distinctive(string.text))) {
+        } else if (is_secret || (std::any_of(names.begin(), names.end(), names_a_secret) && is_distinctive(string.text))) {
           hide(string.part(0, string.text.size(), ShellText::Form::word), 0, string.text.size());
-        } else if (std::ranges::contains(names, "files")) {
+        } else if (std::find(names.begin(), names.end(), "files") != names.end()) {
           search_configuration(string);
         }
       }
@@ -258,7 +258,7 @@ class SecretFinder {
       end = std::min(file.text.find('\n', begin), file.text.size());
       const ShellText line = file.part(begin, end, ShellText::Form::word);
       const std::vector<ShellText> words = shell_words_of(line);
-      const bool is_setting = words.size() == 2 && std::ranges::all_of(words[0].text, is_in_setting_name);
+      const bool is_setting = words.size() == 2 && std::all_of(words[0].text.begin(), words[0].text.end(), is_in_setting_name);
       if (is_setting && names_a_secret(words[0].text)) hide(words[1], 0, words[1].text.size());
       for (std::size_t at = 0; words[0].text == "user" && (at = line.text.find(" >", at)) != std::string::npos;)
         at = hide(line, at + 2, unescaped_end(line.text, at + 2, " \t\r"));
@@ -305,7 +305,7 @@ class SecretFinder {
   std::size_t hide_value(const ShellText& word, std::size_t name, std::size_t name_end, bool fills_word) {
     const std::string_view text = word.text;
     const std::string_view rest = text.substr(name_end);
-    if (rest.starts_with('>') && rest.contains("</")) return hide(word, name_end + 1, text.find("</", name_end));
+    if (rest.starts_with('>') && rest.find("</") != std::string_view::npos) return hide(word, name_end + 1, text.find("</", name_end));
     const std::size_t bracket = rest.starts_with("]=") ? 1 : rest.starts_with("%5D=") || rest.starts_with("%5d=") ? 3 : 0;
     const std::size_t sign = text.find_first_not_of(" \t\n'\"", name_end + bracket);
     if (sign == std::string_view::npos || sign + 1 == text.size()) return name_end;
@@ -359,7 +359,7 @@ bool is_part_of_number(std::string_view text, std::size_t begin, std::size_t siz
 bool is_part_of_name(std::string_view text, std::size_t begin, std::size_t size) {
   const bool is_ordinary = text.substr(begin, size).find_first_not_of("abcdefghijklmnopqrstuvwxyz") == std::string_view::npos;
   std::size_t end = begin + size;
-  if (!std::ranges::all_of(text.substr(begin, size), is_in_setting_name)) return false;
+  if (const std::string_view whole = text.substr(begin, size); !std::all_of(whole.begin(), whole.end(), is_in_setting_name)) return false;
   while (begin > 0 && is_in_setting_name(text[begin - 1])) --begin;
   while (end < text.size() && is_in_setting_name(text[end])) ++end;
   const std::string_view rest = text.substr(end);
