@@ -75,7 +75,7 @@ History history_of(const Plan& plan, Header header) {
                               .status = step.status,
                               .success = step.success,
                               .process = builder.process("P" + std::to_string(step.process + 1)),
-                              .key = builder.key(std::string_view(step.key == 0 ? "x" : step.key == 1 ? "y" : "z")),
+                              .key = builder.key(std::string_view(step.key < 3 ? std::string(1, "xyz"[step.key]) : "k" + std::to_string(step.key))),
                               .value = builder.value(value),
                               .expected = builder.value(value_of(plan, step.expected)),
                               .call = step.call,

@@ -45,7 +45,8 @@ class Scripts(RecipeTest):
         (self.folder / "correct.lua").rename(self.folder / "chain.lua")
         self.gate(0, "chain.lua", "--out", "before")
         said = self.gate(1, "my chain/chain.lua", "--base", "before/latest/result.json")
-        self.assertIn("sequential before", said)
+        self.assertIn("changes against the base", said)
+        self.assertIn("was met before, is not met now", (self.folder / "clio-gate/latest/summary.md").read_text())
 
     def test_replays_blame_asynchronous_replication_only_if_the_script_notes_its_writes(self):
         self.break_chain()
@@ -63,6 +64,8 @@ class Scripts(RecipeTest):
         self.gate(0, "correct.lua", "--out", "before")
         self.assertIn("only the simulator calls", self.clio(0, "record", "--protocol", "correct.lua", "--runtime", "tcp", "--ops", "9", "-o", "run.jsonl"))
         script.write_text(script.read_text().replace("function invariant", "local function invariant"))
+        self.assertIn("invariant is never called", self.gate(2, "correct.lua"))
+        script.write_text(script.read_text().replace("local function invariant", "local function retired"))
         self.assertIn("no longer checks the invariant", self.gate(1, "correct.lua", "--base", "before/latest/result.json"))
 
     def test_a_canary_with_a_lua_error_fails_even_if_it_is_caught(self):

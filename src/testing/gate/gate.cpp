@@ -339,7 +339,7 @@ class Gate {
   bool remember_for_base(const Made& made) {
     const CaseResult& known = result_.cases[made.which];
     const bool is_first_violation = std::ranges::contains(known.first_violated | std::views::values, made.run.seed);
-    const bool can_be_saved = config_.cases[made.which].runs->traits().repeats || !made.folder.empty() || !made.elsewhere.empty();
+    const bool can_be_saved = config_.cases[made.which].runs->traits().repeats || !made.folder.empty() || std::filesystem::exists(made.elsewhere);
     if (options_.base == nullptr || known.canary || !can_be_saved || (known.runs > kRunFiguresMax && !is_first_violation)) return false;
     compared_.emplace(RunKey{made.which, made.run.seed}, made).first->second.run.history.reset();
     return true;

@@ -89,6 +89,10 @@ Secrets secrets_of(const TestDescription& test) {
   return secrets;
 }
 
+std::optional<std::string> unset_variable(const TestDescription& test) {
+  return test.is(kWithClients) ? unset_variable(test.servers()) : std::nullopt;
+}
+
 TestDescription without_passwords(TestDescription test) {
   const Secrets secrets = secrets_in_texts(test);
   if (auto* const servers = std::get_if<ServersToRun>(&test.what)) servers->at = urls_without_passwords(servers->at);

@@ -16,6 +16,9 @@ namespace clio {
 /// Returns everything that the files and messages of a run must not contain.
 [[nodiscard]] Secrets secrets_of(const TestDescription& test);
 
+/// Returns the name of an {env.NAME} in the test that the environment lacks.
+[[nodiscard]] std::optional<std::string> unset_variable(const TestDescription& test);
+
 /// Returns a copy of the test with *** in place of each secret.
 [[nodiscard]] TestDescription without_passwords(TestDescription test);
 [[nodiscard]] bool has_hidden_password(TestDescription test);

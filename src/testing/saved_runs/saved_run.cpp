@@ -8,7 +8,6 @@
 #include "base/json/shallow_json.hpp"
 #include "base/text/shell_word.hpp"
 #include "src/migrations/saved_run.hpp"
-#include "src/simulator/servers/run_secrets.hpp"
 #include "src/store/script/script.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/testing/record/description_json.hpp"
@@ -138,7 +137,7 @@ std::string OpenedRun::obstacle() const {
     const fs::path file = folder / (fs::exists(folder / kSavedRunFile) ? kSavedRunFile : kReplayScript);
     return "the password was removed from the saved run; replace *** with the password in " + file.string();
   }
-  if (const std::optional<std::string> name = test.is(kWithClients) ? unset_variable(test.servers()) : std::nullopt)
+  if (const std::optional<std::string> name = unset_variable(test))
     return "the run's test contains {env." + *name + "}; set that environment variable";
   return "";
 }

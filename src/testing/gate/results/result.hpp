@@ -229,7 +229,7 @@ struct ShownBy {
 /// Saves a run, and returns its folder as in Failure.
 using SaveRun = std::function<std::string(const CaseResult&, const ShownBy&)>;
 /// Compares `result` with an earlier one, and replaces its weakenings and changes (docs/gate.md). A weakening is something that the gate no
-/// longer asks for, a significant regression (base/case_comparison.hpp), or the lack of a common seed. Other differences are changes.
+/// longer asks for, a significant regression (case_comparison.hpp), or the lack of a common seed. Other differences are changes.
 /// The runs of an interrupted gate are not compared. Precondition: the seeds of a case are consecutive.
 void compare_to_base(GateResult& result, const GateResult& base, const Tolerances& tolerances = {}, const SaveRun& save = {});
 
