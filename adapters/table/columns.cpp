@@ -63,7 +63,7 @@ void note_spelling(Column& column, const Cell& cell, bool integer) {
     column.integers = true;
   } else if (text.ends_with(".0") && text.size() < 18 && text != "-0.0" && is_whole_number(text.substr(0, text.size() - 2))) {
     column.point_zero = true;
-  } else if (text.front() == '"' || text.starts_with("b'")) {
+  } else if (text.front() == '"' || (text.front() == 'b' && text.starts_with("b'"))) {
     column.unusual = true;
   } else if (!column.unusual && (is_digit(text.front()) || text.front() == '-' || text.front() == '\xEF')) {
     const auto is_other_letter = [](char c) { return (c | 0x20) >= 'a' && (c | 0x20) <= 'z' && (c | 0x20) != 'e'; };
