@@ -140,7 +140,7 @@ def accepted(link):
     return accepted.count <= 12
 """
         self.assertNotIn("may have caused the failure", self.gate(1, code % "pass", nodes=1))
-        self.assertIn("may have caused the failure", self.gate(1, code % "raise", nodes=1))
+        self.assertIn("may have caused the failure", self.gate(3, code % "raise", nodes=1))
 
     def test_values_inside_a_text_point_to_the_client(self):
         said = self.gate(1, "wrap = lambda value: f'result={value}'")
