@@ -51,7 +51,7 @@ TEST_F(MaelstromAgainstBase, OnlyListsAStalenessBound) {
   now_.staleness.emplace().bound = "200ms";
   now_.staleness->seed = 1;
   EXPECT_EQ(weakenings(), Texts());
-  EXPECT_TRUE(result_.changes.at(0).starts_with("s: the least staleness bound has grown"));
+  EXPECT_TRUE(result_.changes.back().starts_with("s: the least staleness bound has grown"));
 }
 
 TEST_F(MaelstromAgainstBase, NeedsBothMargins) {
@@ -101,11 +101,11 @@ TEST_F(MaelstromAgainstBase, FailsIfTheOptionsAskLess) {
   EXPECT_TRUE(asks_less("", "--consistency-models serializable"));
   EXPECT_EQ(weakenings(), Texts{"s: --consistency-models is weaker: strict-serializable before, serializable now"});
   EXPECT_TRUE(asks_less("--consistency-models=read-committed", "--consistency-models 'read-uncommitted'"));
-  EXPECT_TRUE(asks_less("--availability total", "--availability averaged 0.9"));
-  EXPECT_TRUE(asks_less("--availability averaged 0.5", "-- --availability averaged 0.5"));
+  EXPECT_TRUE(asks_less("--availability total", "--availability 0.9"));
+  EXPECT_TRUE(asks_less("--availability 0.5", "-- --availability 0.5"));
   EXPECT_FALSE(asks_less("--consistency-models read-committed,snapshot-isolation", "--consistency-models serializable"));
-  EXPECT_FALSE(asks_less("--consistency-models read-uncommitted --availability averaged 0.5", "--availability averaged 1"));
-  EXPECT_FALSE(asks_less("--availability averaged 1", "--availability $SHARE --consistency-models $MODELS"));
+  EXPECT_FALSE(asks_less("--consistency-models read-uncommitted --availability 0.5", "--availability 1"));
+  EXPECT_FALSE(asks_less("--availability 1", "--availability $SHARE --consistency-models $MODELS"));
 }
 
 TEST_F(MaelstromAgainstBase, FailsIfLinKvClaimsLess) {
