@@ -26,6 +26,7 @@ void offer_steps(const store::HandRun& run, Scene& scene) {
     switch (step.what) {
       case StepKind::write:
       case StepKind::propose:
+      case StepKind::cas:
       case StepKind::read: {
         const std::string key = run.config().workload.keys == 1 ? "" : " k" + std::to_string(step.key);
         Scene::Steps& at_replicas = scene.clients[store::index(step.client)].steps[word + key];
@@ -77,8 +78,7 @@ Scene scene_by_hand(const store::RunConfig& config, const std::vector<store::Ste
     if (step.what == StepKind::crash || i + 1 == position) look_at_nodes(run.cluster(), scene);
     CLIO_ASSERT(run.take(step).empty());  // read_scenario() has tried them
     goals.watch(run);
-    if (step.what == StepKind::write || step.what == StepKind::propose || step.what == StepKind::read)
-      scene.clients[store::index(step.client)].at = step.node;
+    if (store::begins_operation(step.what)) scene.clients[store::index(step.client)].at = step.node;
   }
   look_at_nodes(run.cluster(), scene);
   for (std::size_t i = 0; i < scene.clients.size(); ++i) scene.clients[i].waits = run.waiting(store::session_at(i));
