@@ -31,8 +31,11 @@ void add_if_token(LockTokens& tokens, OpId op, const Value& value) {
   tokens.emplace(op, LockToken{{static_cast<std::int64_t>(digits.size()), digits}, value});
 }
 
-/// Returns the numbers of each field with a name such as "fence" or "lock_token", or else the bare results that do not repeat the argument.
-/// A constant, such as a status code, is no token.
+/// True for "fence" or "lock_token", but not for "token_ttl".
+bool names_only_a_token(std::string_view word) { return word.ends_with("token") || word.ends_with("fence") || word.ends_with("fencing"); }
+
+/// Returns the numbers of each field whose name mentions a fence or a token, or else the bare results that do not repeat the argument.
+/// A constant, such as a status code, counts only if its name leaves no doubt.
 std::map<std::string, LockTokens> tokens_of_acquires(const History& locks, const History& calls) {
   std::map<std::string, LockTokens> fields;
   for (const OpId op : all_operations(locks)) {
@@ -49,6 +52,7 @@ std::map<std::string, LockTokens> tokens_of_acquires(const History& locks, const
   }
   std::erase_if(fields, [](const auto& field) {
     const LockTokens& tokens = field.second;
+    if (!tokens.empty() && names_only_a_token(field.first)) return false;
     return std::all_of(tokens.begin(), tokens.end(), [&](const auto& one) { return one.second.rank == tokens.begin()->second.rank; });
   });
   if (fields.size() > 1) fields.erase("");

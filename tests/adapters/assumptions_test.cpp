@@ -24,8 +24,11 @@ std::string jepsen_grants(const std::vector<std::string>& tokens, const std::str
 }
 
 TEST(Assumptions, TokensThatDoNotIncreaseGetNoPass) {
-  for (const auto& tokens : std::vector<std::vector<std::string>>{
-           {"7", "9", "5"}, {"6", "7", "7"}, {"{:fence 2}", "{:client 4, :fence 1}"}, {R"("10")", R"("9")"}}) {
+  for (const auto& tokens : std::vector<std::vector<std::string>>{{"7", "9", "5"},
+                                                                  {"6", "7", "7"},
+                                                                  {"{:fence 1}", "{:fence 1}"},
+                                                                  {"{:fence 2}", "{:client 4, :fence 1}"},
+                                                                  {R"("10")", R"("9")"}}) {
     EXPECT_TRUE(answer_to(jepsen_grants(tokens)).says("fencing tokens")) << tokens.back();
     EXPECT_EQ(answer_to(jepsen_grants(tokens), typed_options("", "mutex")).verdict, "satisfied");
   }
@@ -34,15 +37,15 @@ TEST(Assumptions, TokensThatDoNotIncreaseGetNoPass) {
     EXPECT_TRUE(answer_to(table + "b,lock,m,5,4,5\n").says("returned 5 after an earlier acquire had returned 7")) << column;
     EXPECT_EQ(answer_to(table + "b,lock,m,8,4,5\nb,lock,other,5,6,7\n").verdict, "satisfied") << column;
     EXPECT_TRUE(answer_to(table + "b,lock,m,5,0,5\n").says("fencing tokens")) << column << ": b waited for the lock";
-    EXPECT_EQ(answer_to(table + "b,lock,m,7,4,5\n").verdict, "satisfied") << column << " is a constant";
+    EXPECT_EQ(answer_to(table + "b,lock,m,7,4,5\n").says("fencing tokens"), column != "result") << column << " is a constant";
     const std::string huge = table + "b,lock,m,18446744073709551000,4,5\nb,unlock,m,,6,7\n";
     EXPECT_TRUE(answer_to(huge + "a,lock,m,18446744073709550000,8,9\n").says("fencing tokens")) << column;
   }
 }
 
 TEST(Assumptions, OtherResultsOfAnAcquireAreNotTokens) {
-  for (const auto& results :
-       std::vector<std::vector<std::string>>{{"1", "1"}, {"200", "200"}, {"true", "true"}, {"2", "3"}, {R"("9")", R"("10")"}})
+  for (const auto& results : std::vector<std::vector<std::string>>{
+           {"1", "1"}, {"200", "200"}, {"{:token-ttl 30}", "{:token-ttl 30}"}, {"true", "true"}, {"2", "3"}, {R"("9")", R"("10")"}})
     EXPECT_EQ(answer_to(jepsen_grants(results)).verdict, "satisfied") << results.back();
   EXPECT_EQ(answer_to(jepsen_grants({"4", "4"}, "4")).verdict, "satisfied") << "the name of the lock";
 }
