@@ -29,25 +29,16 @@ std::size_t column_with(Field field, const std::vector<std::string>& columns, co
   return static_cast<std::size_t>(found - columns.begin());
 }
 
-/// True unless the two sets of fields name the data differently, or give rows another structure. Any other field may be an extra.
-bool are_from_one_writer(const std::vector<std::string>& one, const std::vector<std::string>& other, const names::Names& names) {
-  const auto is_in = [&](const std::vector<std::string>& columns, Field field) {
-    return column_with(field, columns, names) < columns.size();
-  };
-  const auto is_shared = [&](Field field) {
-    const auto has_name = [&](const std::string& name) {
-      return names.field(name) == field && std::count(other.begin(), other.end(), name) != 0;
-    };
-    return std::any_of(one.begin(), one.end(), has_name);
-  };
-  const auto is_alike = [&](Field field) { return is_shared(field) || (!is_in(one, field) && !is_in(other, field)); };
-  for (const Field field : {Field::value, Field::result, Field::expected}) {
-    if (is_in(one, field) && is_in(other, field) && !is_shared(field)) return false;
-  }
-  const std::array structure{Field::process, Field::op, Field::key, Field::call, Field::response};
-  if (!std::all_of(structure.begin(), structure.end(), is_alike)) return false;
-  const bool has_intervals = is_shared(Field::op) && is_shared(Field::call) && is_shared(Field::response);
-  return has_intervals || (is_alike(Field::type) && is_alike(Field::time) && is_alike(Field::duration));
+bool is_one_of(std::optional<Field> field, std::initializer_list<Field> fields) {
+  return field && std::find(fields.begin(), fields.end(), *field) != fields.end();
+}
+
+/// True if both tables have the field, but under different names.
+bool names_differ(Field field, const std::vector<std::string>& one, const std::vector<std::string>& other, const names::Names& names) {
+  if (column_with(field, one, names) == one.size() || column_with(field, other, names) == other.size()) return false;
+  return std::none_of(one.begin(), one.end(), [&](const std::string& name) {
+    return names.field(name) == field && std::count(other.begin(), other.end(), name) != 0;
+  });
 }
 
 }  // namespace
@@ -67,9 +58,7 @@ bool JoinedRows::adds_something(Layout& layout, std::string_view operation, cons
 void JoinedRows::add(Source& source, const names::Names& names) {
   std::vector<Cell> cells;
   while (source.next(cells)) continue;  // JSON shows its columns row by row
-  auto layout = std::find_if(layouts_.begin(), layouts_.end(), [&](const Layout& known) {
-    return known.names == source.names() && known.has_header_row == (source.names_line() != 0);
-  });
+  auto layout = std::find_if(layouts_.begin(), layouts_.end(), [&](const Layout& known) { return known.is_that_of(source); });
   if (layout == layouts_.end()) layout = layouts_.insert(layout, {.names = source.names(), .has_header_row = source.names_line() != 0});
   const std::size_t width = layout->names.size();
   layout->words.resize(width);
@@ -81,6 +70,7 @@ void JoinedRows::add(Source& source, const names::Names& names) {
     if (!source.fault().empty()) continue;
     cells.resize(width);
     if (type < width && !is_blank(cells[type])) {
+      layout->has_requests = layout->has_requests || names.outcome(cells[type].text) == names::Outcome::invoke;
       std::string& operation = requested[std::string(cells[process].text)];
       if (!is_blank(cells[op])) operation = cells[op].text;
       cells[op] = {Cell::Type::string, operation};
@@ -90,23 +80,44 @@ void JoinedRows::add(Source& source, const names::Names& names) {
   }
 }
 
+bool JoinedRows::Layout::may_share_writer(const Layout& other, const names::Names& known) const {
+  const std::array fields{Field::process,  Field::op,   Field::key,      Field::value, Field::result,
+                          Field::expected, Field::call, Field::response, Field::time,  Field::duration};
+  const auto differs = [&](Field field) { return names_differ(field, names, other.names, known); };
+  return has_header_row == other.has_header_row && has_requests == other.has_requests &&
+         std::none_of(fields.begin(), fields.end(), differs);
+}
+
+/// An encoder of JSON may omit any data. A table that was made from such JSON has no column for a flag that was never true.
+bool JoinedRows::Layout::may_be_omitted(std::size_t column, const names::Names& known) const {
+  const std::optional<Field> field = known.field(names[column]);
+  if (!has_header_row)
+    return !is_one_of(field,
+                      {Field::process, Field::op, Field::key, Field::call, Field::response, Field::time, Field::duration, Field::type});
+  const auto is_true = [](const std::string& word) { return names::plain_word(word) == "true"; };
+  const auto is_true_or_blank = [&](const std::string& word) { return is_true(word) || is_blank({Cell::Type::bare, word}); };
+  const auto& all = words[column];
+  return (!field || field == Field::success) && std::any_of(all.begin(), all.end(), is_true) &&
+         std::all_of(all.begin(), all.end(), is_true_or_blank);
+}
+
 JoinedRows::Sample JoinedRows::sample_for(const Source& source, const names::Names& names) const {
-  Sample sample{.names = source.names(), .rows = {}};
+  Sample sample{.names = source.names(), .rows = {}, .absent = {source.names_line() != 0 ? Cell::Type::bare : Cell::Type::missing, ""}};
+  const auto own = std::find_if(layouts_.begin(), layouts_.end(), [&](const Layout& known) { return known.is_that_of(source); });
+  const Layout of_pipe{.names = source.names(), .has_header_row = source.names_line() != 0};  // a pipe is not sampled
   for (const Layout& layout : layouts_) {
-    if (layout.has_header_row != (source.names_line() != 0)) continue;
-    if (layout.has_header_row) {  // a column that CSV lacks is not an omitted field
-      if (layout.names == source.names()) sample.rows = layout.rows;
-      continue;
-    }
-    if (!are_from_one_writer(layout.names, source.names(), names)) continue;
-    std::vector<std::size_t> places;
-    for (const std::string& name : layout.names) {
-      places.push_back(static_cast<std::size_t>(std::find(sample.names.begin(), sample.names.end(), name) - sample.names.begin()));
-      if (places.back() == sample.names.size()) sample.names.push_back(name);
-    }
-    for (const std::vector<Cell>& row : layout.rows) {
-      std::vector<Cell>& cells = sample.rows.emplace_back(sample.names.size());
-      for (std::size_t c = 0; c < row.size(); ++c) cells[places[c]] = row[c];
+    if (!layout.may_share_writer(own == layouts_.end() ? of_pipe : *own, names)) continue;
+    const std::size_t first = sample.rows.size();
+    sample.rows.resize(first + layout.rows.size());
+    for (std::size_t c = 0; c < layout.names.size(); ++c) {
+      const auto named = std::find(sample.names.begin(), sample.names.end(), layout.names[c]);
+      const std::size_t place = layout.is_that_of(source) ? c : static_cast<std::size_t>(named - sample.names.begin());
+      if (place == sample.names.size() && !layout.may_be_omitted(c, names)) continue;
+      if (place == sample.names.size()) sample.names.push_back(layout.names[c]);
+      for (std::size_t r = 0; r < layout.rows.size(); ++r) {
+        sample.rows[first + r].resize(sample.names.size(), sample.absent);
+        sample.rows[first + r][place] = layout.rows[r][c];
+      }
     }
   }
   return sample;

@@ -20,12 +20,13 @@ class JoinedRows {
   struct Sample {
     std::vector<std::string> names;       ///< the file's own columns, followed by those that only other files have
     std::vector<std::vector<Cell>> rows;  ///< borrows the texts from JoinedRows
+    Cell absent;                          ///< what a row has in a column that its file lacks: nothing in JSON, and an empty cell in CSV
   };
 
   [[nodiscard]] bool is_sampling() const { return is_sampling_; }
   void add(Source& source, const names::Names& names);
   void finish() { is_sampling_ = false; }
-  /// Returns the rows of the files that name their fields like `source`. Precondition: `source` has been read to its end.
+  /// Returns the rows of the files that may have the same writer as `source`. Precondition: `source` has been read to its end.
   [[nodiscard]] Sample sample_for(const Source& source, const names::Names& names) const;
 
  private:
@@ -33,9 +34,18 @@ class JoinedRows {
   struct Layout {
     std::vector<std::string> names;
     bool has_header_row;
+    bool has_requests = false;  ///< a request and its response have separate rows
     std::vector<std::vector<Cell>> rows = {};
     std::set<std::string> shapes = {};
     std::vector<std::set<std::string, std::less<>>> words = {};  ///< by column
+
+    [[nodiscard]] bool is_that_of(const Source& source) const {
+      return names == source.names() && has_header_row == (source.names_line() != 0);
+    }
+    /// False if the files differ in format or structure, or name a field differently. Each may have fields that the other lacks.
+    [[nodiscard]] bool may_share_writer(const Layout& other, const names::Names& known) const;
+    /// True if another file of the same writer may lack this column because of its values.
+    [[nodiscard]] bool may_be_omitted(std::size_t column, const names::Names& known) const;
   };
 
   [[nodiscard]] static bool adds_something(Layout& layout, std::string_view operation, const std::vector<Cell>& cells);

@@ -81,15 +81,14 @@ HistoryOrErrors TableReader::read() {
 }
 
 void TableReader::look_at_joined_rows() {
-  JoinedRows::Sample sample = options_.joined_rows->sample_for(source_, names_);
-  columns_.look_at_other_files(sample.names, sample.rows);
-  joined_rows_ = std::move(sample.rows);
+  joined_sample_ = options_.joined_rows->sample_for(source_, names_);
+  columns_.look_at_other_files(joined_sample_.names, joined_sample_.rows);
 }
 
 /// Starts a pass that finds the rules of the log. With --join, next_row() then returns the sample of all files before this file's rows.
 void TableReader::restart_with_joined_rows() {
   source_.restart();
-  next_joined_row_ = joined_rows_;
+  next_joined_row_ = joined_sample_.rows;
 }
 
 HistoryOrErrors TableReader::finish() {
@@ -199,6 +198,7 @@ bool TableReader::next_row() {
     columns_.select({});
     return false;
   }
+  if (cells_.size() < joined_sample_.names.size()) cells_.resize(joined_sample_.names.size(), joined_sample_.absent);
   line_ = source_.line();
   spellings_.apply(cells_);
   for (std::size_t i = 0; i < joins_.size(); ++i) {
@@ -501,7 +501,7 @@ void TableReader::look_for_late_ids() {
 }
 
 void TableReader::settle_object() {
-  if (!joined_rows_.empty()) {  // the operations of the other files count too
+  if (!joined_sample_.rows.empty()) {  // the operations of the other files count too
     for (const std::string& word : columns_[Field::op].words) {
       const std::optional<Kind> kind = kind_of(word);
       if (kind) kinds_ |= 1U << static_cast<unsigned>(kind == Kind::remove && remove_is_delete_ ? Kind::erase : *kind);

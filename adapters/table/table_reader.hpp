@@ -264,7 +264,7 @@ class TableReader {
   Times times_;
   HistoryBuilder builder_;
   std::vector<Cell> cells_;
-  std::vector<std::vector<Cell>> joined_rows_;
+  JoinedRows::Sample joined_sample_;
   std::span<const std::vector<Cell>> next_joined_row_;  ///< the part of them that next_row() has yet to return
   std::size_t line_ = 0;                                ///< of the row that next_row() read
   std::vector<InputError> errors_;

@@ -87,6 +87,26 @@ TEST_F(JoinedLogs, FollowTheRulesOfTheirConcatenation) {
   }
 }
 
+TEST_F(JoinedLogs, ShareTheirRulesIfOneLacksAFieldOrHasAnother) {
+  const std::string ann = folder_.write("a.jsonl", R"({"client":1,"op":"write","key":"k","value":0}
+{"client":1,"op":"read","key":"k","value":0,"found":true})");
+  for (const std::string extra : {R"("duration":5)", R"("type":"x")"}) {
+    const std::string bob = folder_.write("b.jsonl", R"({"client":2,"op":"write","key":"k","value":3,)" + extra + "}\n" +
+                                                         R"({"client":2,"op":"read","key":"k","value":0,)" + extra + "}\n");
+    EXPECT_EQ(join("sequential", ann, bob), 1) << extra << said_;
+  }
+}
+
+TEST_F(JoinedLogs, AskAboutAFlagThatOnlyOneTableHas) {
+  const std::string names = "client,op,key,value,found,start,end\n";
+  const std::string ann = folder_.write("a.csv", names + "ann,write,k,0,,10,11\nann,read,k,0,True,12,13\n");
+  const auto bob = [&](const std::string& rows) { return folder_.write("b.csv", "op,client,key,value,start,end,host\n" + rows); };
+  EXPECT_EQ(join("linearizable", ann, bob("read,bob,k,0,14,15,h\n")), 2) << said_;
+  EXPECT_EQ(join("linearizable", ann, bob("write,bob,k,7,14,15,h\nread,bob,k,7,16,17,h\n")), 0) << said_;
+  const std::string explicit_flags = folder_.write("c.csv", names + "cy,read,k,,False,1,2\ncy,write,k,0,,10,11\ncy,read,k,0,True,12,13\n");
+  EXPECT_EQ(join("linearizable", explicit_flags, bob("read,bob,k,0,14,15,h\n")), 0) << "that writer omits no flag\n" << said_;
+}
+
 TEST_F(JoinedLogs, RaiseTheQuestionsOfOneFile) {
   const std::string names = "session,txn,op,key,value,start,end\n";
   const std::string ann = folder_.write("ann.csv", names + "ann,1,write,x,1,1000,1002\nann,1,write,y,1,1003,1005\n");
