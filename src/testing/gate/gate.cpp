@@ -57,8 +57,9 @@ std::mutex one_at_a_time;
 
 class Gate {
  public:
-  /// `first_seed` is that of all shards.
-  Gate(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options, std::uint64_t first_seed)
+  /// `first_seed` is that of all shards. Calibration keeps the times of the `earlier` cases if they still fit.
+  Gate(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options, std::uint64_t first_seed,
+       std::span<const CaseResult> earlier = {})
       : config_(config), options_(options), evidence_(options.folder, configuration, path), caught_(config.cases.size()), unusable_(config.cases.size()) {
     result_.name = config.name;
     result_.configuration = path;
@@ -70,7 +71,7 @@ class Gate {
     result_.untested = config.untested;
     tell();
     in_order<CaseResult>(
-        config.cases.size(), options.jobs, [&](std::size_t i) { return prepared(config.cases[i], first_seed); },
+        config.cases.size(), options.jobs, [&](std::size_t i) { return prepared(config.cases[i], first_seed, earlier); },
         [&](CaseResult blank) { result_.cases.push_back(std::move(blank)); });
   }
 
@@ -109,11 +110,12 @@ class Gate {
   [[nodiscard]] const std::filesystem::path& folder() const { return evidence_.folder(); }
 
  private:
-  [[nodiscard]] CaseResult prepared(const Case& one, std::uint64_t first_seed) {
+  [[nodiscard]] CaseResult prepared(const Case& one, std::uint64_t first_seed, std::span<const CaseResult> earlier) {
     std::unique_lock alone(one_at_a_time, std::defer_lock);
     if (!one.runs->traits().repeats) alone.lock();
     run::Site site = site_for(one, 1, "");
     site.first_seed = first_seed;
+    if (const auto same = std::ranges::find(earlier, one.name(), &CaseResult::name); same != earlier.end()) site.earlier_calibration = same->calibration;
     site.failure_in = [&](const run::Scenario& scenario, const run::RunRecord& record, const std::filesystem::path& folder) {
       Origin origin{scenario, site_for(one, 1, "")};
       origin.site.folder = folder;
@@ -556,7 +558,9 @@ std::optional<std::string> refusal(const Config& config, const std::string& prog
 }
 
 GateResult run_gate(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options) {
-  return Gate(config, configuration, path, options, config.seeds.from).run();
+  std::span<const CaseResult> earlier;
+  if (options.base != nullptr) earlier = options.base->cases;
+  return Gate(config, configuration, path, options, config.seeds.from, earlier).run();
 }
 
 SharePart run_shard(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options, const Shard& shard) {

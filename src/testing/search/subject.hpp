@@ -61,8 +61,10 @@ struct Site {
   std::uint64_t first_seed = 1;                         ///< a failing calibration run is reported under this seed
   std::function<void(const RunRecord&)> surveyed = {};  ///< prepare() calls it for each calibration run without a finding
   std::function<bool(const Finding&)> is_known = {};    ///< true if a `known` entry matches a finding of a calibration run
-  bool captures = false;                                ///< if true, the network traffic of a smallest run is saved too
-  bool skips_checks = false;                            ///< if true, the server file's `finally` commands are not run
+  /// An earlier commit's Description::calibration. prepare() keeps its times if it measures similar ones, so that seeds give the same runs.
+  std::map<std::string, std::string, std::less<>> earlier_calibration = {};
+  bool captures = false;      ///< if true, the network traffic of a smallest run is saved too
+  bool skips_checks = false;  ///< if true, the server file's `finally` commands are not run
 
   [[nodiscard]] bool stopped() const { return stop && stop(); }
 };

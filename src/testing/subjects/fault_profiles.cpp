@@ -216,6 +216,7 @@ void FaultProfiles::survey(const Subject& subject, const Site& site, bool real_t
     calm.faults = {.forgets = !test_.is(kProtocol) && !real_time ? 1U : 0U};
     if (!test_.is(kProtocol) && !fixed_.contains("clients")) calm.workload.sessions = std::max<std::size_t>(3, majority(calm.nodes));
     measured_ = test_.given.calibration;
+    earlier_ = site.earlier_calibration;
     Survey survey(subject, site, *test_.scenario.faults.swarm, sessions_max_of(test_));
     const bool has_stopped_nodes = survey_failover(survey, calm, real_time);
     const bool has_scale = test_.scenario.faults.swarm->scale != 0;  // then a client of lists alone can still be served
@@ -237,6 +238,14 @@ void FaultProfiles::survey(const Subject& subject, const Site& site, bool real_t
 std::int64_t FaultProfiles::given_or(const char* name, const std::function<std::int64_t()>& measure) const {
   if (!measured_.contains(name)) measured_.emplace(name, std::to_string(measure()));
   return std::stoll(measured_.at(name));
+}
+
+Time FaultProfiles::time_given_or(const char* name, const std::function<Time()>& measure) const {
+  constexpr Time kSimilar = 3;  // one split vote can double a failover
+  return given_or(name, [&] {
+    const Time now = measure(), earlier = earlier_.contains(name) ? std::stoll(earlier_.at(name)) : now;
+    return now <= kSimilar * earlier && earlier <= kSimilar * now ? earlier : now;
+  });
 }
 
 bool FaultProfiles::is_given_or(const char* name, const std::function<bool()>& measure) const {
@@ -261,7 +270,7 @@ bool FaultProfiles::survey_failover(Survey& survey, const Scenario& calm, bool r
   Failover failover = !stops_nodes ? Failover() : is_given ? Failover{.is_measured = true} : survey.failover(several, real_time);
   std::string design = several.nodes == 1 ? kOneServer : survey.design(several.cluster(), failover);
   if (failover.is_measured) {
-    failover.scale = given_or("scale", [&] { return failover.scale; });
+    failover.scale = time_given_or("scale", [&] { return failover.scale; });
     design = measured_.emplace("design", design).first->second;
     if (!is_given && !failover.interrupts) measured_["interrupts"] = "no";
     failover.interrupts = !measured_.contains("interrupts") || measured_.at("interrupts") == "yes";
@@ -282,7 +291,7 @@ bool FaultProfiles::survey_failover(Survey& survey, const Scenario& calm, bool r
 void FaultProfiles::survey_spread(Survey& survey, Scenario calm) const {
   if (spread_ != 0 || episodes_.value_or(Swarm::Episodes::none) == Swarm::Episodes::none) return;
   if (calm.roles.empty()) calm.nodes = std::max(calm.nodes, cluster_sizes().front().back());
-  if (suits_episodes(calm)) spread_ = given_or("spread", [&] { return survey.spread(calm, *episodes_); });
+  if (suits_episodes(calm)) spread_ = time_given_or("spread", [&] { return survey.spread(calm, *episodes_); });
 }
 
 void FaultProfiles::survey_rejoining(Survey& survey, Scenario calm) const {
@@ -321,7 +330,7 @@ std::string FaultProfiles::why_no_rejoining(const Scenario& scenario, const RunR
 }
 
 void FaultProfiles::survey_servers(Survey& survey, Scenario calm, bool real_time) const {
-  if (slowest_ == 0) slowest_ = real_time ? scale_ / 4 : given_or("slowest", [&] { return survey.slowest_sync(calm, scale_); });
+  if (slowest_ == 0) slowest_ = real_time ? scale_ / 4 : time_given_or("slowest", [&] { return survey.slowest_sync(calm, scale_); });
   // With these settings, one of the following runs shares its cluster start with the run that pauses minorities.
   const Scenario drawn = of_seed(1).scenario;
   calm.settle = drawn.settle, calm.liveness = drawn.liveness;

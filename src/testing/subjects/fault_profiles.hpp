@@ -66,6 +66,8 @@ class FaultProfiles {
   /// Returns the value of `name` from the calibration results that the user supplied. If the user supplied no such value, returns the
   /// result of `measure`.
   std::int64_t given_or(const char* name, const std::function<std::int64_t()>& measure) const;
+  /// Like given_or(), but prefers the value of Site::earlier_calibration to a similar measurement.
+  Time time_given_or(const char* name, const std::function<Time()>& measure) const;
   bool is_given_or(const char* name, const std::function<bool()>& measure) const;
   /// Determines the time scale and the kind of system. Returns true if this required a calibration run.
   bool survey_failover(Survey& survey, const Scenario& calm, bool real_time) const;
@@ -85,7 +87,7 @@ class FaultProfiles {
   mutable std::optional<bool> suits_rounds_;  ///< whether rounds are a good way to test the subject, if known
   mutable bool is_leaderless_ = false;
   mutable Coverage calibrated_;
-  mutable Calibration measured_;
+  mutable Calibration measured_, earlier_;
   mutable bool draws_lists_ = false, lacks_cas_ = false;
   mutable std::vector<Warning> remarks_;
   mutable std::optional<SurveyFailure> survey_failure_;

@@ -52,6 +52,20 @@ TEST_F(CalibratedGate, MakesTheSameRunsWithThePrintedValues) {
   EXPECT_EQ(result().cases.at(0).scale_us, measured.scale_us);
 }
 
+TEST_F(CalibratedGate, KeepsTheTimeScaleOfTheBaseIfItIsSimilar) {
+  use_copying_store("");
+  config_["seeds"]["count"] = 1;
+  ASSERT_EQ(gate(), 0) << said();
+  GateResult base = result();
+  const std::int64_t measured = std::stoll(base.cases.at(0).calibration.at("scale"));
+  for (const auto& [of_base, expected] : {std::pair{2 * measured, 2 * measured}, {4 * measured, measured}}) {
+    base.cases.at(0).calibration["scale"] = std::to_string(of_base);
+    std::ofstream(project_ / "base.json") << result_json(base);
+    gate("gate.json --base base.json");
+    EXPECT_EQ(result().cases.at(0).calibration.at("scale"), std::to_string(expected)) << said();
+  }
+}
+
 TEST_F(CalibratedGate, StartsTheServersOnlyForItsSeeds) {
   subject()["server"] = "echo >>starts; exec /usr/bin/python3 -S tiny_store.py server {port} {folder}";
   config_["faults"] = {{"f", "swarm,-crash"}};

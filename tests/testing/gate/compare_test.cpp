@@ -232,7 +232,7 @@ TEST(Compare, ReportsAFaultAsRemovedOnlyIfTheTestHasChanged) {
   EXPECT_EQ(weakenings(), Sentences{kCase + "no longer injects the fault \"crash\""});
 }
 
-TEST(Compare, OnlyListsTheFiguresOfASwarmThatGeneratesOtherRuns) {
+TEST(Compare, OnlyListsTheFiguresOfASwarmThatTestsOtherModels) {
   CaseResult before = test::made_case();
   before.scale_us = 300'000;
   const auto fails = [&](const std::function<void(CaseResult&)>& change) {
@@ -244,7 +244,7 @@ TEST(Compare, OnlyListsTheFiguresOfASwarmThatGeneratesOtherRuns) {
     return !result.weakenings.empty();
   };
   EXPECT_TRUE(fails(nothing));
-  EXPECT_FALSE(fails([](CaseResult& one) { one.scale_us = 500'000; }));
+  EXPECT_TRUE(fails([](CaseResult& one) { one.scale_us = 5'000'000; })) << "a slower failover is no excuse";
   EXPECT_FALSE(fails([](CaseResult& one) { one.expect.keeps.push_back(&kCausal); }));
 }
 

@@ -20,6 +20,7 @@
 #include "src/testing/gate/reports/report_words.hpp"
 #include "src/testing/gate/run.hpp"
 #include "src/simulator/scenario/fault_table.hpp"
+#include "src/simulator/scenario/time_units.hpp"
 #include "src/support/text/secrets.hpp"
 #include "src/support/text/words.hpp"
 
@@ -127,21 +128,27 @@ class Comparison {
                                .has_same_seeds = has_same_seeds,
                                .has_same_load = has_same_load,
                                .changed = [&](const std::string& text) { changed(now.name + ": " + text); },
-                               .regressed = [&](const std::string& text, const ShownBy& run) { regressed(now, text, run); }};
+                               .regressed = [&](const std::string& text, const ShownBy& run) { regressed(now, text + remark_on_scale(before, now), run); }};
     compare_models(cases);
     compare_known_runs(cases);
     if (common.size() > 0) compare_figures(cases, tolerances_);
     if (before.staleness && now.staleness) staleness(*before.staleness, *now.staleness, now);
   }
 
-  /// A swarm adapts its workloads to the models in `keeps`, and its faults to the calibration.
+  /// A swarm adapts its workloads to the models in `keeps`.
   bool has_same_swarm(const CaseResult& before, const CaseResult& now) {
     const bool is_swarm = now.scale_us != 0 || !now.coverage.values.empty();
-    const bool has_same_models = std::ranges::is_permutation(before.expect.keeps, now.expect.keeps);
-    if (!is_swarm || (has_same_models && before.scale_us == now.scale_us)) return true;
-    changed(now.name + ": the swarm generates other runs, so only the checks can fail the gate; " +
-            (has_same_models ? "its calibration has changed, which the subject's \"calibration\" prevents" : "\"keeps\" has changed"));
+    if (!is_swarm || std::ranges::is_permutation(before.expect.keeps, now.expect.keeps)) return true;
+    changed(now.name + ": the swarm generates other runs, so only the checks can fail the gate; \"keeps\" has changed");
     return false;
+  }
+
+  /// The store's own timing sets the scale, so a new scale does not excuse a regression.
+  static std::string remark_on_scale(const CaseResult& before, const CaseResult& now) {
+    if (before.scale_us == now.scale_us) return "";
+    const auto text = [](const CaseResult& one) { return milliseconds_text(static_cast<run::Time>(one.scale_us)); };
+    return "; the swarm's time scale was " + text(before) + " before, is " + text(now) +
+           " now (to compare equal faults, set the subject's \"calibration\" in both commits)";
   }
 
   /// Lists how the tests differ. Returns whether they put the same load on the store, as far as that is known.

@@ -1,14 +1,18 @@
-// Any change of a store moves its messages in time, so each figure of each run moves. If the change is harmless, a run is as likely to get
-// better as to get worse. Wilcoxon's signed-rank test (1945) assumes nothing else, which matters because a percentile jumps between
-// distant values. With n runs, it cannot show a probability below 2^-n.
+// The statistical tests of --base.
 //
-// Fewer runs get a t-test. That test is too confident if all runs make the same jump. A figure is at its lower value in the base and at its
-// higher value now with a probability of at most 1/4, so no probability below 4^-n is accepted from it.
+// Figures. Any change of a store shifts its messages in time, so every figure of every run changes a little. After a harmless change, a run
+// is as likely to get better as to get worse. Wilcoxon's signed-rank test (1945) needs only that assumption. This matters because a
+// percentile is not normally distributed: it jumps between distant values.
 //
-// Runs that share a cluster start may move together, so each start counts as one run. The usual 24 seeds have only three starts, which no
-// test could decide. With so few, the runs are tested, provided that the starts differ little, beside the runs or beside the growth.
-// Frequencies are compared with Fisher's exact test, as if all runs of a start had the same result. Here too, few starts
-// decide nothing. So the runs count if the base has less than one start's worth of them, and every start has some now.
+// With n runs, that test cannot give a probability below 2^-n, so small gates use a t-test. The t-test is too confident if all runs make
+// the same jump. By chance, one run makes that jump with a probability of at most 1/4, so the t-test's result is raised to at least 4^-n.
+//
+// Frequencies, such as the number of runs that violate a model, are compared with Fisher's exact test.
+//
+// Shared cluster starts. Runs from the same start may change together, so each start counts as one run. But the usual 24 seeds have only
+// three starts, which is too few for any test. In that case, the single runs are tested under one more condition:
+// - For a figure, the differences between the starts must be small, compared with those between the runs or with the regression.
+// - For a frequency, the base must have fewer such runs than one start has, and every start must have some now.
 //
 // Tested by tests/testing/gate/false_alarms_test.cpp.
 #include "src/testing/gate/base/significance.hpp"
