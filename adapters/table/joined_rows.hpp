@@ -29,6 +29,8 @@ class JoinedRows {
   /// Returns the rows of the files that may have the same writer as `source`. Precondition: `source` has been read to its end.
   [[nodiscard]] Sample sample_for(const Source& source, const names::Names& names) const;
 
+  bool has_empty_for_null = false;  ///< the reader of some file has taken "" for "no value"
+
  private:
   /// The files that have the same columns.
   struct Layout {

@@ -145,6 +145,7 @@ void TableReader::look_at_zero_values() {
   if (survey.reads_null || !(follows_delete || may_be_initial || (is_initial && survey.omits_result))) return;
   if (!is_initial && !columns_[Field::value].has_empty_string && !columns_[Field::result].has_empty_string) return;
   null_spelling_ = zero;
+  if (options_.joined_rows != nullptr && zero == Value("")) options_.joined_rows->has_empty_for_null = true;
   starts_empty_ = true;
 }
 

@@ -26,6 +26,7 @@
 #include "base/text/digits.hpp"
 #include "base/text/look_alike.hpp"
 #include "base/text/shell_word.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/decimal.hpp"
@@ -191,6 +192,17 @@ void require_same_words(const std::vector<JoinedFile>& files, bool of_keys) {
                      file.path + ". These may be two spellings of the same " + (of_keys ? "key" : "value") +
                      ". Add --columns exact=COLUMN if they are different, or loose=COLUMN if they are the same");
   });
+}
+
+/// For files of which one spells "no value" as "". Only a file from another writer can still have that string.
+void require_no_empty_string(const std::vector<JoinedFile>& files) {
+  for (const JoinedFile& file : files) {
+    const History& history = file.history;
+    const auto has_it = [&](OpId op) { return history.value_at(history.value(op)) == Value(""); };
+    if (std::ranges::none_of(all_operations(history), has_it)) continue;
+    throw CannotJoin("the empty string is a value in " + file.path + ", but may mean \"no value\" in another file. Add --initial null if " +
+                     "it is a value in all files. Otherwise give the files the same format and field names");
+  }
 }
 
 void require_exact_numbers(const std::vector<JoinedFile>& files, const History& joined_history, const ReadOptions& reading) {
@@ -478,6 +490,7 @@ class JoinedReader {
         notes.push_back({"empty-file", path + " has no operations"});
     }
     if (files.empty()) throw CannotJoin("none of the files contains an operation");
+    if (std::exchange(joined_rows_.has_empty_for_null, false)) require_no_empty_string(files);
     use_one_script(files, reading.object);
     const Format* const format = files.front().format;
     if (!is_first) return Loaded{.history = Joiner(std::move(files), options_, question_).history(reading), .format = format};

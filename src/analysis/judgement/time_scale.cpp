@@ -67,13 +67,26 @@ bool has_utc_offset(std::string_view line) {
   return line.starts_with('Z') || line.starts_with("UTC") || line.starts_with("GMT");
 }
 
+/// Extends the line to the one that closes its braces, as in indented JSON. Precondition: `line` is a part of `text`.
+std::string_view whole_object(std::string_view text, std::string_view line) {
+  constexpr std::size_t kBytesMax = 4096;  // a brace in a string must not make the search quadratic
+  const std::string_view rest = text.substr(static_cast<std::size_t>(line.data() - text.data()), std::max(kBytesMax, line.size()));
+  std::size_t end = rest.find('{') + 1;
+  for (int depth = 1; depth > 0 && end < rest.size(); ++end) depth += rest[end] == '{' ? 1 : rest[end] == '}' ? -1 : 0;
+  return rest.substr(0, std::max(end, line.size()));
+}
+
 }  // namespace
 
 std::optional<TimeScale> time_scale_of(const History& history, std::string_view text) {
   std::vector<std::string_view> lines{""};  // from 1
   for (std::size_t begin = 0; begin < text.size(); begin += lines.back().size() + 1)
     lines.push_back(text.substr(begin, text.find('\n', begin) - begin));
-  const auto line_of = [&](OpId op) { return history.line(op) < lines.size() ? lines[history.line(op)] : ""; };
+  const bool is_array = text.find_first_not_of(" \t\r\n") == text.find('[');
+  const auto line_of = [&](OpId op) {
+    const std::string_view line = history.line(op) < lines.size() ? lines[history.line(op)] : "";
+    return is_array && line.find('{') != std::string_view::npos ? whole_object(text, line) : line;
+  };
   std::uint32_t scales = kEveryScale;
   for (std::size_t i = 0; i < history.size() && scales != 0; ++i) {
     const OpId op = id_at<OpId>(i);

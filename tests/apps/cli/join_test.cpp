@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <format>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
@@ -105,6 +106,24 @@ TEST_F(JoinedLogs, AskAboutAFlagThatOnlyOneTableHas) {
   EXPECT_EQ(join("linearizable", ann, bob("write,bob,k,7,14,15,h\nread,bob,k,7,16,17,h\n")), 0) << said_;
   const std::string explicit_flags = folder_.write("c.csv", names + "cy,read,k,,False,1,2\ncy,write,k,0,,10,11\ncy,read,k,0,True,12,13\n");
   EXPECT_EQ(join("linearizable", explicit_flags, bob("read,bob,k,0,14,15,h\n")), 0) << "that writer omits no flag\n" << said_;
+}
+
+TEST_F(JoinedLogs, AskIfOnlyOneWriterStoresTheEmptyString) {
+  const std::string ann = folder_.write("a.jsonl", R"({"client":1,"op":"write","key":"k","value":"","start":1001,"end":1002})");
+  const std::string bob = folder_.write("b.jsonl", R"({"thread":2,"op":"read","key":"k","value":"","start":1003,"end":1004})");
+  EXPECT_EQ(join("linearizable", ann, bob), 2) << said_;
+  EXPECT_EQ(join("linearizable", ann, bob, {"--initial", "null"}), 0) << said_;
+}
+
+TEST_F(JoinedLogs, MayBeIndentedArrays) {
+  const auto array = [&](const std::string& name, const char* operation, int value, int start) {
+    nlohmann::json rows;
+    for (const std::string& client : {name, name + "2"})
+      rows.push_back({{"client", client}, {"op", operation}, {"key", "k"}, {"value", value}, {"start", start}, {"end", start + 1}});
+    return folder_.write(name + ".json", rows.dump(2));
+  };
+  EXPECT_EQ(join("linearizable", array("ann", "write", 7, 1001), array("bob", "read", 7, 1003)), 0) << said_;
+  EXPECT_EQ(join("linearizable", array("ann", "write", 7, 1003), array("bob", "read", 7, 1001)), 1) << said_;
 }
 
 TEST_F(JoinedLogs, RaiseTheQuestionsOfOneFile) {
