@@ -48,7 +48,8 @@ add_library(clio_fuzzed_scenario STATIC ${PROJECT_SOURCE_DIR}/src/testing/maelst
 target_link_libraries(clio_fuzzed_scenario PUBLIC clio_fuzzed_run PRIVATE nlohmann_json::nlohmann_json)
 
 set(clio_api_parts simulator/api/api.cpp simulator/api/pattern.cpp simulator/api/request.cpp simulator/api/resemblance.cpp simulator/api/response.cpp
-  simulator/api/rules.cpp support/json/members.cpp support/text/regex.cpp support/text/request_text.cpp)
+  simulator/api/rules.cpp support/json/members.cpp support/text/regex.cpp support/text/request_text.cpp
+  support/text/secrets.cpp support/text/server_urls.cpp)
 list(TRANSFORM clio_api_parts PREPEND ${PROJECT_SOURCE_DIR}/src/)
 add_library(clio_fuzzed_api STATIC ${clio_api_parts} ${PROJECT_SOURCE_DIR}/base/sockets/timed_socket.cpp api_response_property.cpp)
 target_link_libraries(clio_fuzzed_api PUBLIC clio_fuzzed PRIVATE clio_uriparser nlohmann_json::nlohmann_json)
