@@ -186,9 +186,10 @@ class BuiltInClient {
     if (meaning >= Meaning::rejected) {
       // If no rule recognises an empty store, the reads before the run must fail. Clio then assumes that their keys are empty.
       const bool may_be_missing = request.kind == Kind::read && (api_.rules_for(Meaning::missing).empty() || !found.unmatched.empty());
-      answer = failed(response.state == Response::State::unsent || may_be_missing ? "fail" : "unknown", response.text);
+      answer = failed(response.state == Response::State::unsent || may_be_missing ? "fail" : "unknown",
+                      without_secrets(response.text, secrets_));
     }
-    if (!found.unmatched.empty()) answer["unmatched"] = found.unmatched;
+    if (!found.unmatched.empty()) answer["unmatched"] = without_secrets(found.unmatched, secrets_);
     if (!found.changed_field.empty()) answer["changed_field"] = shortened(found.changed_field, kQuotedMax);
     if (const std::string name = name_of_node(api_, {addresses_, node}); response.has_arrived() && chooses_node(api_) && !name.empty())
       answer["node"] = name;
@@ -197,6 +198,7 @@ class BuiltInClient {
 
   const Api& api_;
   const RuleSet rules_;
+  const Secrets secrets_ = secrets_of_requests(api_);
   const std::vector<std::string>& addresses_;
   const std::size_t client_id_;
   std::size_t home_;

@@ -38,7 +38,7 @@ std::string without_node_names(const Shape& shape) {
   return kMember.replaced_in(shape.text(), "");
 }
 
-/// If no write has succeeded, the learner asks about that instead.
+/// Throws a Question if no response contains the token. If the warm-up has failed, the learner reports that failure instead.
 void expect_token(const std::string& name, const std::vector<Observation>& all, const std::string& likely) {
   if (std::ranges::any_of(all, [](const Observation& one) { return one.response.token.has_value(); })) return;
   if (std::ranges::count(all, Phase::main, &Observation::phase) == 0) return;
@@ -77,6 +77,12 @@ class Learner {
     constexpr int kRequestsOfPrimaryRead = 3;
     if (api_.reads == Readers::primary) api_.timeout *= kRequestsOfPrimaryRead;
     api_.timeout = std::min(api_.timeout, kTimeoutMax);
+    const Secrets secrets = secrets_of_requests(api_);
+    for (auto& [meaning, rules] : api_.rules) {
+      for (std::string& rule : rules) {
+        if (!std::ranges::contains(given_.rules_for(meaning), rule)) rule = without_secrets(rule, secrets);
+      }
+    }
     return api_;
   }
 
@@ -431,7 +437,8 @@ Result<Learnt, Question> learn_rules(Api api, std::vector<Observation> observati
   for (Observation& one : observations)
     one.response = with_fields_set_aside(std::move(one.response), {.varies = api.varies}, one.request.kind);
   return Learnt{Learner(api, observations, hints).learnt(), api.token.empty() ? changing.likely_token : ""};
-} catch (const Question& question) {
+} catch (Question& question) {
+  question.text = without_secrets(question.text, secrets_of_requests(api));
   return Unexpected(question);
 }
 

@@ -72,6 +72,13 @@ bool has_form_of_time_or_id(const std::string& text) {
   return text.size() > kLengthMax || !kForms.matches_in(text).empty();
 }
 
+/// False for a short value and for an ordinary word. Such a value may state the outcome, as in "auth":"denied".
+bool may_be_credential(const std::string& value) {
+  constexpr std::size_t kLengthMin = 6, kWordLengthMax = 20;
+  static const Regex kWord("^([A-Za-z][a-z_-]*|[A-Z_]+)[.:]?$");
+  return value.size() > kWordLengthMax || (value.size() >= kLengthMin && kWord.matches_in(value).empty());
+}
+
 bool fits(const Token& wanted, const Token& found, std::int64_t written) {
   if (wanted.text == "{number}") return found.is_positive_number() || found.text == "{value}";
   if (wanted.text == "{numeric}") return is_numeric(found.text) || found.is_value();
@@ -143,6 +150,26 @@ std::string pattern_text(Tokens tokens, std::size_t length_max) {
     break;
   }
   return text_of(tokens);
+}
+
+std::string without_secrets(const std::string& pattern, const Secrets& of_requests) {
+  constexpr std::string_view kQuotes = " \\\"'", kEnds = " \n\\\"',;&()[]<>", kScheme = "Bearer ";
+  std::string text = of_requests.hidden_in(pattern);
+  for (std::size_t sign = 0; (sign = text.find_first_of(":=", sign + 1)) != std::string::npos;) {
+    const std::size_t name_end = text.find_last_not_of(kQuotes, sign - 1) + 1;
+    const std::size_t name = text.find_last_of(" \n\"'(;&:=", name_end - 1) + 1;
+    if (!names_a_secret(text.substr(name, name_end - name))) continue;
+    std::size_t begin = std::min(text.find_first_not_of(kQuotes, sign + 1), text.size());
+    if (text.compare(begin, kScheme.size(), kScheme) == 0) begin += kScheme.size();
+    const std::string value = text.substr(begin, text.find_first_of(kEnds, begin) - begin);
+    if (!may_be_credential(value)) continue;
+    Tokens tokens = tokens_of(value);
+    for (Token& token : tokens) {
+      if (is_word_character(token.text.front())) token.text = token.has_digit() ? "{numeric}" : "{word}";
+    }
+    text.replace(begin, value.size(), text_of(tokens));
+  }
+  return text;
 }
 
 std::string field_of(const Tokens& tokens, std::size_t place) {

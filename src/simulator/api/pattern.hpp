@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "src/support/text/secrets.hpp"
+
 // The built-in client interprets responses with rules. Each rule is a pattern that must match a whole response token by token
 // (docs/try.md). Spaces between tokens do not matter.
 namespace clio::api {
@@ -29,6 +31,9 @@ using Tokens = std::vector<Token>;
 [[nodiscard]] std::string text_of(const Tokens& tokens);
 /// Like text_of(), but {any} replaces the end of a text that is longer than `length_max`.
 [[nodiscard]] std::string pattern_text(Tokens tokens, std::size_t length_max);
+/// Prepares a pattern, or a message that quotes responses, for output. A secret of the requests becomes ***. A secret that the server has
+/// issued, such as the value of "access_token", becomes wildcards. The pattern still matches the same responses.
+[[nodiscard]] std::string without_secrets(const std::string& pattern, const Secrets& of_requests);
 
 /// Returns the name of the field that `tokens[place]` belongs to, such as "term" for the 7 in `"term": 7`. The name is the nearest
 /// preceding word, or "number" if there is none.

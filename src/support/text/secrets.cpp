@@ -1,6 +1,6 @@
-// The command is split into words as a shell splits it, and JSON into its strings. Each word or string may be a command or JSON again. Each
-// letter remembers its place in the command, so that a password can be taken out however it is quoted, and everything else stays as it was
-// typed.
+// The search splits a command into words as a shell does, and JSON into its strings. It then searches each word or string again, because it
+// may contain another command or JSON. Each character keeps its position in the original command, so a password can be removed however it
+// is quoted, and the rest of the command stays as it was typed.
 //
 // Tested by tests/analysis/report/secrets_test.cpp.
 #include "src/support/text/secrets.hpp"
@@ -12,6 +12,7 @@
 #include <fstream>
 #include <functional>
 #include <nlohmann/json.hpp>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -29,7 +30,7 @@ constexpr std::size_t kUnnamedSecretMin = 6;   // shorter values of variables an
 constexpr std::size_t kUnnamedCodeMin = 4;     // for a mix of letters and digits
 
 struct ShellLetter {
-  std::size_t begin = 0, end = 0;  ///< in the command, with the backslash before it
+  std::size_t begin = 0, end = 0;  ///< its bytes in the original command, including a backslash that escapes it
   bool quoted = false;
   bool expands = false;  ///< it begins a variable or a command substitution
 };
@@ -39,6 +40,7 @@ struct ShellText {
   std::vector<ShellLetter> letters;  ///< one for each byte of the text
   /// A string of JSON is not yet parsed as a command, so its letters do not say whether a $ expands.
   enum class Form : std::uint8_t { word, json, json_string } form = Form::word;
+  bool ends_command = false;  ///< a line break, an operator such as | or the end of the text follows this word
 
   [[nodiscard]] ShellText part(std::size_t begin, std::size_t end, Form its_form) const {
     return {text.substr(begin, end - begin),
@@ -99,27 +101,43 @@ bool is_http_request(std::string_view text) {
   return method_end != 0 && method_end != std::string_view::npos && text.substr(method_end).starts_with(" /");
 }
 
-/// The words of a command without their quotes. A JSON object outside of quotes is one word.
+/// Returns the words of a command without their quotes. A JSON object outside of quotes is one word. No word is empty.
 std::vector<ShellText> shell_words_of(const ShellText& command) {
   const bool is_shell = !is_http_request(command.text);
-  const std::string_view separators = is_shell ? ";|&<>()" : "&";
+  const bool has_escaped_lines = command.text.contains("AUTH ");  // as in a request template, or an argument of printf
+  const std::string_view separators = is_shell ? "\n;|&<>()" : "\n&";
   std::vector<ShellText> words(1);
+  const auto end_word = [&] {
+    if (!words.back().text.empty()) words.emplace_back();
+  };
+  const auto end_command = [&] {
+    end_word();
+    if (words.size() > 1) words[words.size() - 2].ends_command = true;
+  };
   char quote = 0;
   for (std::size_t i = 0; i < command.text.size(); ++i) {
-    const char c = command.text[i];
-    ShellLetter letter = command.letters[i];
-    const bool escapes = is_shell && c == '\\' && i + 1 < command.text.size() &&
-                         (quote == 0 || (quote == '"' && std::string_view("$`\"\\").find(command.text[i + 1]) != std::string_view::npos));
-    if (quote == 0 && begins_json_object(std::string_view(command.text).substr(i))) {
+    const std::string_view rest = std::string_view(command.text).substr(i);
+    const char c = rest.front();
+    const bool escapes =
+        is_shell && c == '\\' && rest.size() > 1 && (quote == 0 || (quote == '"' && std::string_view("$`\"\\").contains(rest[1])));
+    if (quote == 0 && begins_json_object(rest)) {
       const std::size_t end = end_of_json(command.text, i);
-      words.push_back(command.part(i, end, ShellText::Form::json));
-      words.emplace_back();
+      end_word();
+      words.insert(words.end() - 1, command.part(i, end, ShellText::Form::json));
       i = end - 1;
     } else if (quote == 0 ? is_shell && is_shell_quote(c) : c == quote) {
       quote = quote == 0 ? c : '\0';
-    } else if (quote == 0 && (is_shell_blank(c) || separators.find(c) != std::string_view::npos)) {
-      if (!words.back().text.empty()) words.emplace_back();
+    } else if (escapes && rest[1] == '\n') {  // the command continues on the next line
+      ++i;
+    } else if (escapes && has_escaped_lines && (rest[1] == 'r' || rest[1] == 'n')) {
+      end_command();
+      ++i;
+    } else if (quote == 0 && separators.contains(c)) {
+      end_command();
+    } else if (quote == 0 && is_shell_blank(c)) {
+      end_word();
     } else {
+      ShellLetter letter = command.letters[i];
       if (escapes) letter.end = command.letters[++i].end;
       letter.quoted = escapes || quote != 0;
       letter.expands = letter.expands || (is_shell && (c == '$' || c == '`') && quote != '\'');
@@ -127,22 +145,39 @@ std::vector<ShellText> shell_words_of(const ShellText& command) {
       words.back().letters.push_back(letter);
     }
   }
+  end_command();
+  words.pop_back();
   return words;
 }
 
-bool names_a_secret(std::string_view written) {
-  static constexpr std::array<std::string_view, 14> kEndings{"password", "passwd",     "passphrase",    "requirepass", "-pass",
-                                                             "-pwd",     "secret",     "secret-key",    "access-key",  "api-key",
-                                                             "apikey",   "masterauth", "authorization", "-auth"};
-  std::string name = "-";
-  for (const char c : written) name += c == '_' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  name.erase(name.find_last_not_of("0123456789-") + 1);  // as in password2
-  if (written == "PWD" || name.find("-no-") != std::string::npos) return false;
-  return name.ends_with("token") ||
-         std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) { return name.ends_with(ending); });
+/// Returns where the password begins in a word, if a well-known command has one after the words `before`. Returns npos otherwise.
+std::size_t positional_password(std::span<const ShellText> before, const ShellText& word) {
+  using Keywords = std::initializer_list<std::string_view>;
+  const auto follows = [&](std::size_t distance, Keywords keywords) {
+    return distance <= before.size() && std::ranges::count(keywords, before[before.size() - distance].text) > 0 &&
+           std::ranges::none_of(before.last(distance), &ShellText::ends_command);
+  };
+  const auto is_after = [&](Keywords endings) {
+    const auto has = [&](std::string_view ending) {
+      return std::ranges::any_of(before, [&](auto& one) { return one.text.ends_with(ending); });
+    };
+    return std::ranges::any_of(endings, has);
+  };
+  const auto is_last_argument_of = [&](std::string_view name) { return word.ends_command && (follows(1, {name}) || follows(2, {name})); };
+  const bool is_shell_word = word.form == ShellText::Form::word;  // in JSON, the string before it may be an unrelated name
+  if (is_shell_word && follows(1, {"requirepass", "masterauth"})) return 0;
+  if (follows(2, {"add_user", "change_password", "authenticate_user"}) && is_after({"rabbitmqctl"})) return 0;
+  const bool is_sql_string = is_shell_word && word.letters.front().quoted;
+  if (is_sql_string && (follows(1, {"PASSWORD", "password"}) || follows(2, {"IDENTIFIED", "identified"}))) return 0;
+  if (is_last_argument_of("AUTH")) return 0;
+  if ((follows(1, {"-a"}) || is_last_argument_of("auth")) && is_after({"redis-cli", "valkey-cli"})) return 0;
+  if (word.text.starts_with('>') && is_after({"SETUSER", "setuser", "--user"})) return 1;
+  if (follows(1, {"-b", "--cookie"}) && word.text.contains('=') && is_after({"curl"})) return word.text.find('=') + 1;
+  const bool is_login = (follows(1, {"-u", "--user"}) || word.text.starts_with("--user=")) && !word.text.contains("://");
+  return is_login && word.text.contains(':') ? word.text.find(':') + 1 : std::string::npos;
 }
 
-/// The end of a value without the quotes at its end that were opened before it.
+/// Returns the end of the value at [begin, end), excluding trailing quotes that close a string around it.
 std::size_t before_closing_quote(std::string_view text, std::size_t begin, std::size_t end) {
   while (end > begin && is_shell_quote(text[end - 1]) && text.find(text[end - 1]) < begin) --end;
   return end;
@@ -183,13 +218,14 @@ class SecretFinder {
   }
 
   std::vector<bool> hidden;  ///< for each byte of the command
-  std::vector<std::string> values, header_values;
+  std::vector<std::string> values;
+  std::vector<std::string> unnamed_values;  ///< of headers, which are often settings and not secrets
 
  private:
   /// Adds the words that may be commands themselves to `nested`.
   void search_words(const std::vector<ShellText>& words, std::vector<ShellText>& nested) {
     std::string before;
-    bool redis_cli = false, curl = false, in_headers = false;
+    bool in_headers = false;
     for (const ShellText& word : words) {
       const std::string& text = word.text;
       if (word.form == ShellText::Form::json) {
@@ -201,12 +237,8 @@ class SecretFinder {
       if (in_headers || (is_curl_header && std::none_of(word.letters.begin(), word.letters.end(), std::mem_fn(&ShellLetter::expands))))
         search_header(word);
       const bool after_option = before.starts_with('-') && std::all_of(before.begin(), before.end(), is_in_setting_name);
-      if (after_option && !text.starts_with("--") && (names_a_secret(before) || (redis_cli && before == "-a"))) hide(word, 0, text.size());
-      if (word.form == ShellText::Form::word && (before == "requirepass" || before == "masterauth")) hide(word, 0, text.size());
-      if (curl && (before == "-b" || before == "--cookie") && text.find('=') != std::string::npos)
-        hide(word, text.find('=') + 1, text.size());
-      const bool user = before == "-u" || before == "--user" || text.starts_with("--user=");
-      if (user && text.find(':') != std::string::npos && text.find("://") == std::string::npos) hide(word, text.find(':') + 1, text.size());
+      if (after_option && !text.starts_with("--") && names_a_secret(before)) hide(word, 0, text.size());
+      hide(word, positional_password({words.data(), &word}, word), text.size());
       if (const std::size_t skipped = text.starts_with("--at=") ? 5 : 0; skipped > 0 || before == "--at") {
         for (const PasswordPlace& place : passwords_in_urls(std::string_view(text).substr(skipped)))
           hide(word, skipped + place.begin, skipped + place.end);
@@ -217,8 +249,6 @@ class SecretFinder {
       search_uris(outside_json);
       search_settings(outside_json, text.starts_with('-') || before == "env" || before == "export" || before == "-e" || before == "--env");
       if (text.find_first_of(" \t\n'\"\\") != std::string::npos) nested.push_back(word);
-      redis_cli = redis_cli || text.ends_with("redis-cli") || text.ends_with("valkey-cli");
-      curl = curl || text.ends_with("curl");
       before = text;
     }
   }
@@ -252,7 +282,7 @@ class SecretFinder {
     return strings;
   }
 
-  /// The lines "NAME VALUE" and "user NAME >PASSWORD" of a file in a server file.
+  /// Searches one of a server file's `files` for the lines "NAME VALUE" and "user NAME >PASSWORD".
   void search_configuration(const ShellText& file) {
     for (std::size_t begin = 0, end = 0; begin < file.text.size(); begin = end + 1) {
       end = std::min(file.text.find('\n', begin), file.text.size());
@@ -260,7 +290,7 @@ class SecretFinder {
       const std::vector<ShellText> words = shell_words_of(line);
       const bool is_setting = words.size() == 2 && std::all_of(words[0].text.begin(), words[0].text.end(), is_in_setting_name);
       if (is_setting && names_a_secret(words[0].text)) hide(words[1], 0, words[1].text.size());
-      for (std::size_t at = 0; words[0].text == "user" && (at = line.text.find(" >", at)) != std::string::npos;)
+      for (std::size_t at = 0; !words.empty() && words[0].text == "user" && (at = line.text.find(" >", at)) != std::string::npos;)
         at = hide(line, at + 2, unescaped_end(line.text, at + 2, " \t\r"));
     }
   }
@@ -268,7 +298,7 @@ class SecretFinder {
   void search_header(const ShellText& word) {
     for_each_secret_of_header(word.text, [&](std::size_t begin, std::size_t size) {
       mark(word, begin, begin + size);
-      header_values.push_back(word.text.substr(begin, size));
+      unnamed_values.push_back(word.text.substr(begin, size));
     });
   }
 
@@ -286,8 +316,8 @@ class SecretFinder {
     }
   }
 
-  /// name=value, user[name]=value, "name": "value" and <name>value</name>. `one_setting`: a setting that begins the word fills it, blanks
-  /// included.
+  /// Searches for name=value, user[name]=value, "name": "value" and <name>value</name>. If `one_setting` is true and a name begins the
+  /// word, its value is the rest of the word, including spaces.
   void search_settings(const ShellText& word, bool one_setting) {
     const std::string_view text = word.text;
     for (std::size_t end = 0; end < text.size();) {
@@ -301,7 +331,7 @@ class SecretFinder {
     }
   }
 
-  /// Hides the value that follows a name, if one does. Returns where the search goes on.
+  /// Hides the value after a secret's name, if there is one. Returns the position at which the search continues.
   std::size_t hide_value(const ShellText& word, std::size_t name, std::size_t name_end, bool fills_word) {
     const std::string_view text = word.text;
     const std::string_view rest = text.substr(name_end);
@@ -319,7 +349,7 @@ class SecretFinder {
     return hide(word, begin, before_closing_quote(text, begin, unescaped_end(text, begin, colon ? "'\"\n" : " \t\n")));
   }
 
-  /// Returns where the search goes on.
+  /// Hides [begin, end) of the word, unless it is a switch or is not constant. Returns the position at which the search continues.
   std::size_t hide(const ShellText& word, std::size_t begin, std::size_t end) {
     if (begin >= end) return end;
     std::string value = word.text.substr(begin, end - begin);
@@ -330,7 +360,7 @@ class SecretFinder {
     }
     if (is_switch(value)) return end;
     for (const auto& [name, its_value] : variables_in(value)) values.push_back(its_value.value_or(""));
-    // The search cannot always tell where a value ends. If it reaches a placeholder, the value has ended before, or is not constant.
+    // The range may extend beyond the value. If it contains a placeholder, the value ends at a separator before it, or is not constant.
     const std::size_t separator = value.find_first_of("&;,\\"), placeholder = first_placeholder(value);
     if (placeholder < separator) return std::min(end, begin + placeholder + 1);
     if (placeholder != std::string::npos) value.erase(separator);
@@ -347,7 +377,7 @@ class SecretFinder {
   }
 };
 
-/// A secret that is a number does not occur in a longer number or in a key such as k99999. So Clio's own keys and values stay readable.
+/// True if a numeric secret is only a part of a longer number, or of a key such as k99999. Clio's own keys and values must stay readable.
 bool is_part_of_number(std::string_view text, std::size_t begin, std::size_t size) {
   const auto is_digit = [&](std::size_t at) { return at < text.size() && std::isdigit(static_cast<unsigned char>(text[at])) != 0; };
   if (text.substr(begin, size).find_first_not_of("0123456789") != std::string_view::npos) return false;
@@ -403,6 +433,17 @@ std::vector<std::string> with_credentials(const std::string& value) {
 
 }  // namespace
 
+bool names_a_secret(std::string_view written) {
+  static constexpr std::array kEndings{"password", "passwd", "passphrase", "requirepass",   "-pass",
+                                       "-pwd",     "secret", "token",      "secret-key",    "access-key",
+                                       "api-key",  "apikey", "masterauth", "authorization", "-auth"};
+  std::string name = "-";
+  for (const char c : written) name += c == '_' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  name.erase(name.find_last_not_of("0123456789-") + 1);  // as in password2
+  if (written == "PWD" || name.contains("-no-")) return false;
+  return std::ranges::any_of(kEndings, [&](std::string_view ending) { return name.ends_with(ending); });
+}
+
 Secrets::Secrets(std::string_view command) {
   SecretFinder found(command);
   command_ = with_marked_replaced(command, found.hidden, {});
@@ -419,8 +460,8 @@ Secrets::Secrets(std::string_view command) {
     if (const nlohmann::json decoded = nlohmann::json::parse('"' + value + '"', nullptr, false); decoded.is_string())
       insert_encodings(decoded.get<std::string>());
   }
-  for (const auto& [name, value] : variables_in(command)) found.header_values.push_back(value.value_or(""));
-  for (const std::string& value : found.header_values) {
+  for (const auto& [name, value] : variables_in(command)) found.unnamed_values.push_back(value.value_or(""));
+  for (const std::string& value : found.unnamed_values) {
     for (const std::string& part : with_credentials(value)) add_value(part);
   }
 }

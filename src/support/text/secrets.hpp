@@ -14,7 +14,7 @@ namespace clio {
 ///
 /// A password is recognised in these places, even inside a quoted command:
 /// - in `NAME=VALUE`, `--NAME VALUE` and `"NAME": "VALUE"`, where NAME is a word such as `password`, `secret` or `token`;
-/// - in a URI, in `--user NAME:VALUE`, and after `redis-cli -a` or `curl -b`;
+/// - in a URI, and at its usual position in well-known commands, such as `--user NAME:VALUE`, `redis-cli -a VALUE` and `AUTH VALUE`;
 /// - in an HTTP header that is not routine, after `-H` or `--header`, or in a JSON list called "headers".
 /// A value that the shell expands, such as `$PGPASSWORD`, is not a secret. Neither is the placeholder {env.NAME}, but its value is.
 class Secrets {
@@ -43,8 +43,7 @@ class Secrets {
   [[nodiscard]] std::string hidden_in(const std::string& text, const Replacement& replacement = {}) const;
   /// Rewrites a file, or each file in a directory, with hidden_in(). The path need not exist.
   void hide_in_files(const std::filesystem::path& path) const;
-  /// Returns a text of a test without these secrets. It keeps those that are ordinary words or numbers, which may mean something else
-  /// there.
+  /// Like hidden_in(), for a text that is part of a test. Ordinary words and numbers stay, because they may mean something else there.
   [[nodiscard]] std::string hidden_in_pattern(const std::string& text, const Replacement& replacement = {}) const;
   /// Like hidden_in_pattern(), but it also hides every password of the command itself.
   [[nodiscard]] std::string hidden_in_command(const std::string& command, const Replacement& replacement = {}) const;
@@ -56,6 +55,9 @@ class Secrets {
   bool has_password_ = false;
   std::set<std::string> values_;
 };
+
+/// True for the name of an option, a variable or a field whose value is a secret, such as DB_PASSWORD or api-key.
+[[nodiscard]] bool names_a_secret(std::string_view written);
 
 /// True if `original` results from `hidden` by replacing each *** with some text.
 [[nodiscard]] bool may_hide(std::string_view hidden, std::string_view original);

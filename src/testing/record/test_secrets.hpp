@@ -22,7 +22,7 @@ namespace clio {
 /// Returns a copy of the test with *** in place of each secret.
 [[nodiscard]] TestDescription without_passwords(TestDescription test);
 [[nodiscard]] bool has_hidden_password(TestDescription test);
-/// Reverses without_passwords() for each text that `original` still has. Returns false if it lacks one.
+/// Reverses without_passwords() by copying texts from `original`. Returns false if one of them has changed or is missing.
 bool restore_passwords(TestDescription& test, TestDescription original);
 
 }  // namespace clio

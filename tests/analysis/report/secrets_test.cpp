@@ -53,6 +53,13 @@ TEST(SecretsOfCommands, AreHiddenHoweverTheyAreWritten) {
       {R"({"files":{"a":["port 1","requirepass a","user b on >c >d ~*"],"b":"auth none\npassword \"e f\""},"rule":"token expired"})",
        R"({"files":{"a":["port 1","requirepass ***","user b on >*** >*** ~*"],"b":"auth none\npassword \"***\""},"rule":"token expired"})"},
       {"echo masterauth hunter2 >>redis.conf", "echo masterauth *** >>redis.conf"},
+      {"client --password \\\n  hunter2", "client --password \\\n  ***"},
+      {"rabbitmqctl add_user me hunter2 && ls", "rabbitmqctl add_user me *** && ls"},
+      {"redis-cli auth hunter2; redis-cli AUTH me hunter2 >log", "redis-cli auth ***; redis-cli AUTH me *** >log"},
+      {"redis-cli acl setuser me on '>hunter2' '~*'", "redis-cli acl setuser me on '>***' '~*'"},
+      {R"(AUTH hunter2\r\nSET {key} {value})", R"(AUTH ***\r\nSET {key} {value})"},
+      {R"(psql -c "ALTER USER me PASSWORD 'hun ter2';")", R"(psql -c "ALTER USER me PASSWORD '***';")"},
+      {R"(mysql -e "create user me identified by 'hunter2'")", R"(mysql -e "create user me identified by '***'")"},
       {"etcdctl --user root:hunter2", "etcdctl --user root:***"},
       {"curl -H 'Authorization: Bearer hunter2' x", "curl -H 'Authorization: ***' x"},
       {R"(client '{"password": "hunter2", "a": 1}')", R"(client '{"password": "***", "a": 1}')"},
@@ -74,7 +81,8 @@ TEST(SecretsOfCommands, LeaveOtherCommandsAlone) {
   for (const char* command :
        {"", "redis --wait 1", "python3 client.py http://auth:8080/token -a b", "psql --no-password db", "client --password-file pw.txt",
         "postgres --connection 'passfile=/x user=me'", "PGPASSWORD=$PW client --password \"$(cat pw)\" \"password='$PW'\"",
-        "server --auth none --use-token true --password ${PW}", "client --password", "client 'password=", "client \\"}) {
+        "server --auth none --use-token true --password ${PW}", "client --password", "client 'password=", "client \\",
+        "etcdctl auth enable", "password authentication failed", "ERR AUTH called without any password"}) {
     EXPECT_TRUE(Secrets(command).empty()) << command;
     EXPECT_EQ(Secrets(command).command(), command);
   }

@@ -83,6 +83,7 @@ while time.monotonic() < end:
         path, _, query = request.split()[1].partition("?")
         status, body = respond(*(path.split("/") + [""])[1:3])
         body += " for " + query if "echoes" in quirks and body == "saved" else ""
+        body += open("issued").read() if "issues" in quirks else ""
         if "checks" in quirks and os.environ["DB_PASSWORD"] not in request:
             status, body = 401, "denied"
         cookie = "Set-Cookie: c=fresh; Max-Age=1\r\n" if "cookie" in quirks and writes < 3 else ""

@@ -14,11 +14,14 @@ from try_test import CLIO, HERE
 # The syntaxes of docs/deployments.md, with % in place of the secret.
 IN_COMMANDS = ["--password %", "--api-key=%", "DB_TOKEN=%", "'user=me password=% db=x'", "db://me:%@host/d", "'http://host/?api_key=%&a=1'",
                "--user me:%", "redis-cli -a %", "curl -b sid=%", "-H 'X-Key: %'", """'{"secret": "%"}'""", r'''"{\"a\": {\"passwd\": \"%\"}}"''',
-               "sh -c 'client --token %'", "--password ${UNSET:-%}", "-d 'password=%&user=me'"]
+               "sh -c 'client --token %'", "--password ${UNSET:-%}", "-d 'password=%&user=me'", "--password \\\n %",
+               "rabbitmqctl add_user me %", "redis-cli CONFIG SET requirepass %", "redis-cli ACL SETUSER me on '>%'", "sh -c 'redis-cli auth me %'",
+               r"'AUTH %\r\nPING'", """-c "CREATE USER me PASSWORD '%'" """, """-e "CREATE USER me IDENTIFIED BY '%'" """]
 IN_REQUESTS = ["?api_key=%", "?a=1&access_token=%&b={key}", " password=%&key={key}", ' {"user": "me", "password": "%"}', ' [{"a": {"secret": "%"}}]',
                ' {"dsn": "db://me:%@host/d"}', " password: %", "?user%5Bpassword%5D=%", " user[password]=%&a=1", ' {"secret": {"v": "%"}}',
                " <password2>%</password2>"]
 IN_HEADERS = ["Authorization: Bearer %", "Cookie: a=1; sid=%", "X-Key: %-{key}"]
+IN_RESPONSES = [" token=% n=1", ' {"api_key":"%"}', " (Authorization: Bearer %)"]
 IN_PATTERNS = ["password=%", "db://me:%@host", "secret: %"]
 COMMAND_FIELDS, PATTERN_FIELDS = {"server", "first_server", "finally", "client", "command"}, {"fail_on", "agree", "never_falls", "leader", "advice"}
 
@@ -31,6 +34,10 @@ class PlantedSecrets(LimitedTest):
     def plant(self, syntax):
         self.planted.append("".join(self.random.choices(string.ascii_letters, k=9)) + "7x")
         return re.sub("%(?!5[BD])", self.planted[-1], syntax)
+
+    def plant_number(self) -> int:
+        self.planted.append(str(self.random.randrange(10**14, 10**15)))
+        return int(self.planted[-1])
 
     def arguments(self):
         """A server logs its arguments. The last one repeats a secret without its name."""
@@ -70,12 +77,13 @@ class PlantedSecrets(LimitedTest):
 
     def test_a_gate_with_a_server_file_and_a_client(self):
         client = r"""sed -u '/"write"/s/.*"id": *\([0-9]*\).*/{"id": \1, "status": "ok"}/; t; s/.*"id": *\([0-9]*\).*/{"id": \1, "status": "ok", "value": null}/'"""
-        servers = {"processes": [{"command": server("none") + " {login} {password}" + self.arguments()}], "environment": {"DB_PASSWORD": self.plant("%")},
-                   "choices": {"login": ["none", self.plant("--password %")], "password": ["none"]}}
-        servers["processes"][0]["files"] = {"a.conf": [self.plant(line) for line in ("requirepass %", "masterauth %", "user app on >% ~*")]}
+        servers = {"processes": [{"command": server("none") + " {login} {password} {pin_token}" + self.arguments()}], "environment": {"DB_PASSWORD": self.plant("%")},
+                   "choices": {"login": ["none", self.plant("--password %")], "password": ["none"], "pin_token": [0]}}
+        servers["processes"][0]["files"] = {"a.conf": [self.plant(line) for line in ("requirepass %", "masterauth %", "user app on >% ~*", "password % ")]}
         servers["processes"][0]["command"] = "cat {folder}/a.conf; " + servers["processes"][0]["command"]
         (self.folder / "servers.json").write_text(json.dumps(servers))
-        subject = {"server_file": "servers.json", "choose": {"password": self.plant("%")}, "client": "echo" + self.arguments() + " >&2; " + client}
+        subject = {"server_file": "servers.json", "choose": {"password": self.plant("%"), "pin_token": self.plant_number()},
+                   "client": "echo" + self.arguments() + " >&2; " + client}
         self.assert_replays_without_secrets(self.run_gate(1, subject, seeds={"count": 2}), "servers.json")
 
     def test_a_gate_of_a_command(self):
@@ -120,6 +128,24 @@ class PlantedSecrets(LimitedTest):
                                       "--write", API["write"] + self.plant(write), "--read", API["read"] + self.plant(read),
                                       "--leader", self.plant("password=%"), "--unknown", self.plant("401 secret: %"))
                 self.assert_no_secret(said)
+
+    def issue(self, syntax: str) -> None:
+        """Makes the server add a secret of two words to each response."""
+        self.planted += ["madeUpAndIssued", "made7up8"]
+        (self.folder / "issued").write_text(syntax.replace("%", "-".join(self.planted[-2:])))
+
+    def test_try_learns_rules_without_the_secrets_that_a_server_issues(self) -> None:
+        for syntax in IN_RESPONSES:
+            with self.subTest(syntax):
+                self.issue(syntax)
+                self.assert_no_secret(self.try_store(0, server("issues"), "--write", API["write"], "--read", API["read"]), "issued")
+
+    def test_no_message_quotes_a_secret_that_a_server_issues(self) -> None:
+        self.issue(IN_RESPONSES[0])
+        said = self.try_store(2, server("issues"), "--write", API["write"], "--read", API["read"], "--acknowledged", "200 other")
+        self.assertIn("token={word}-{numeric}", said)
+        said += self.run_gate(3, {"server": server("issues"), "api": {**API, "acknowledged": ["200 saved {any}"]}})
+        self.assert_no_secret(said, "issued")
 
     def test_try_leaves_placeholders_and_switches_alone(self):
         said = self.try_store(0, server("none") + " --auth none", "--write", API["write"] + "?password=value", "--read", API["read"])

@@ -17,14 +17,14 @@
 namespace clio::gate {
 namespace {
 
-/// A string of a configuration, which is a name or a value.
+/// A string or a number in a configuration. A string is a member's name or a value.
 struct Literal {
   /// An identifier names a case, a model or a file, so Clio cannot hide parts of it.
   enum class Use : std::uint8_t { identifier, command, pattern };
 
   std::string text;
-  std::string field;   ///< of the subject in which it stands, as a plain word; may be empty
-  std::string member;  ///< the name of the innermost member in which it stands
+  std::string field;   ///< the subject's field that contains it, as a plain word; empty outside of subjects
+  std::string member;  ///< the name of the last member that begins before it
   bool is_name = false;
 
   [[nodiscard]] Use use() const {
@@ -37,7 +37,15 @@ struct Literal {
   }
 };
 
-/// Line numbers do not change.
+/// Returns the position after the literal that begins at `begin`, or npos if the text ends inside it.
+std::size_t end_of_literal(std::string_view json, std::size_t begin) {
+  if (json[begin] != '"') return json.find_first_not_of("0123456789+-.eE", begin);
+  std::size_t end = begin + 1;
+  while (end < json.size() && json[end] != '"') end += json[end] == '\\' ? 2U : 1U;
+  return end < json.size() ? end + 1 : std::string_view::npos;
+}
+
+/// A literal that `replacement` changes is written as a string. Line numbers do not change.
 std::string with_literals_replaced(std::string_view configuration, const std::function<std::string(const Literal&)>& replacement) {
   constexpr std::ptrdiff_t kDepthOfSubject = 2;
   std::string kept;
@@ -45,15 +53,14 @@ std::string with_literals_replaced(std::string_view configuration, const std::fu
   std::ptrdiff_t depth = 0;
   Literal literal;
   bool is_in_subjects = false;
-  for (std::size_t begin = configuration.find('"'); begin != std::string_view::npos; begin = configuration.find('"', copied)) {
-    std::size_t end = begin + 1;
-    while (end < configuration.size() && configuration[end] != '"') end += configuration[end] == '\\' ? 2U : 1U;
-    if (end >= configuration.size()) break;
-    const std::string_view between = configuration.substr(copied, begin - copied), source = configuration.substr(begin, end + 1 - begin);
+  for (std::size_t begin = 0; (begin = configuration.find_first_of("\"-0123456789", copied)) != std::string_view::npos;) {
+    const std::size_t end = end_of_literal(configuration, begin);
+    if (end == std::string_view::npos) break;
+    const std::string_view between = configuration.substr(copied, begin - copied), source = configuration.substr(begin, end - begin);
     const nlohmann::json parsed = nlohmann::json::parse(source, nullptr, false);
-    const std::size_t next = configuration.find_first_not_of(" \t\r\n", end + 1);
+    const std::size_t next = configuration.find_first_not_of(" \t\r\n", end);
     depth += std::ranges::count(between, '{') - std::ranges::count(between, '}');
-    literal.text = parsed.is_string() ? parsed.get<std::string>() : std::string();
+    literal.text = parsed.is_string() ? parsed.get<std::string>() : std::string(source);
     literal.is_name = next != std::string_view::npos && configuration[next] == ':';
     if (literal.is_name) literal.member = literal.text;
     if (literal.is_name && depth < kDepthOfSubject) is_in_subjects = names::plain_word(literal.text) == "subjects";
@@ -61,12 +68,12 @@ std::string with_literals_replaced(std::string_view configuration, const std::fu
       literal.field = is_in_subjects && depth == kDepthOfSubject ? names::plain_word(literal.text) : "";
     const std::string hidden = replacement(literal);
     kept.append(between).append(hidden == literal.text ? std::string(source) : nlohmann::json(hidden).dump());
-    copied = end + 1;
+    copied = end;
   }
   return kept.append(configuration.substr(copied));
 }
 
-/// A subject that is not valid adds only the secrets that each of its strings shows by itself.
+/// Returns the secrets of each literal, and those of the subjects up to the first invalid one, which include the server files' secrets.
 Secrets secrets_of_configuration(std::string_view configuration) {
   Secrets secrets;
   with_literals_replaced(configuration, [&](const Literal& literal) {
@@ -97,7 +104,7 @@ std::string configuration_without_secrets(std::string_view configuration) {
       return secrets.hidden_in_pattern(
           header_with_secrets_replaced(text, [](const std::string&) { return std::string(Secrets::kHidden); }));
     if (literal.use() == Literal::Use::pattern && text.starts_with('/')) return secrets.hidden_in_pattern(text);  // a regular expression
-    const bool is_chosen_secret = literal.field == "choose" && !literal.is_name && !Secrets(literal.member + "=x").empty();
+    const bool is_chosen_secret = literal.field == "choose" && !literal.is_name && names_a_secret(literal.member);
     return is_chosen_secret ? std::string(Secrets::kHidden) : secrets.hidden_in_command(text);
   });
 }
@@ -123,7 +130,7 @@ std::string configuration_with_secrets(const std::string& saved, const std::stri
   const Result<std::string, std::string> text = configuration_text(source);
   if (!text) return saved;
   const std::string hidden = configuration_without_secrets(*text);
-  return hidden == saved || hidden == configuration_without_secrets(saved) ? *text : saved;  // an earlier release has hidden less
+  return hidden == saved || hidden == configuration_without_secrets(saved) ? *text : saved;  // earlier releases hid fewer secrets
 }
 
 std::optional<TestDescription> test_in_gate_file(const std::string& source, const std::string& case_name) {
