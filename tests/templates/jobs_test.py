@@ -1,6 +1,7 @@
 """The CI templates do what they say: their steps run here, in the stand-ins of services.py."""
 import functools
 import http.server
+import re
 import shutil
 import socket
 import tarfile
@@ -60,7 +61,47 @@ class ComparedGate(Gate):
     def test_the_change_that_adds_the_gate_passes_and_says_that_it_has_no_base(self):
         status, output = self.changed(None, "linearizable")
         self.assertEqual(status, 0, output)
-        self.assertIn("nothing is compared", output)
+        self.assertIn("has no clio/gate.json, so nothing is compared", output)
+
+
+class BrokenBaseTest(InFolder):
+    """The base commit has a gate, but its server does not start."""
+
+    def repair(self, **faults):
+        self.project = Project(self.folder, **faults)
+        server = self.project.repository / "our-server"
+        working = server.read_text()
+        for script in "echo 'syntax error'; exit 1", working:
+            write_script(server, script)
+            self.project.commit()
+
+    def against(self, base):
+        return self.project.new_job().check_out().with_clio().run("clio/against-base.sh", base)
+
+    def follow_the_advice(self):
+        script = self.project.repository / "clio/against-base.sh"
+        setting = re.search(r"set (broken_base=\w+)", self.project.output)[1]
+        script.write_text(script.read_text().replace("\nbroken_base=", "\n" + setting))
+
+    def test_a_correct_head_passes_only_if_it_names_that_base(self):
+        self.repair()
+        self.assertEqual(self.against("HEAD^1"), 2, self.project.output)
+        self.assertRegex(self.project.output, "left no result in the base commit.*\n.*syntax error")
+        self.follow_the_advice()
+        self.assertEqual(self.against("HEAD^1"), 0, self.project.output)
+        self.assertEqual(self.project.count("starts"), 2, "the head is tested both times")
+
+        run("git", "checkout", "-q", "HEAD^1", "our-server", cwd=self.project.repository, check=True)
+        self.project.commit()
+        run("git", "checkout", "-q", "HEAD^1", "our-server", cwd=self.project.repository, check=True)
+        self.assertEqual(self.against("HEAD"), 2, "the setting does not cover another broken base")
+
+    def test_a_violation_in_the_head_fails_either_way(self):
+        self.repair(lag=3600)
+        self.assertEqual(self.against("HEAD^1"), 1, self.project.output)
+        self.follow_the_advice()
+        self.assertEqual(self.against("HEAD^1"), 1, self.project.output)
+        self.assertIn("linearizable is violated", self.project.output)
 
 
 class ShardedGate(Gate):
