@@ -1,4 +1,8 @@
 cmake_minimum_required(VERSION 4.4)
+# GCC 16 may be in the private toolchain, or installed beside an older default compiler.
+if(NOT DEFINED ENV{CXX} AND NOT CMAKE_TOOLCHAIN_FILE)
+  find_program(CMAKE_CXX_COMPILER g++-16 HINTS ${CMAKE_CURRENT_SOURCE_DIR}/build-tools/toolchain/bin)
+endif()
 project(clio VERSION 0.9.0 LANGUAGES CXX
         DESCRIPTION "Judges recorded histories of replicated stores")
 

@@ -113,6 +113,8 @@ file(STRINGS "${BUILD}/CMakeCache.txt" static_libraries REGEX "^CLIO_[A-Z0-9_]+:
 list(TRANSFORM static_libraries REPLACE "^[^=]*=" "")
 clio_copy_licenses("${ROOT}/lib/clio/licenses" ${libraries} ${static_libraries})
 
+include(${CMAKE_CURRENT_LIST_DIR}/relative_rpaths.cmake)
+clio_keep_relative_rpaths(${programs} ${c_interface})
 foreach(program IN LISTS programs)
   cmake_path(GET program FILENAME name)
   file(RENAME "${program}" "${ROOT}/libexec/clio/${name}")

@@ -10,6 +10,8 @@ endif()
 # cpack's own call of dpkg-shlibdeps cannot tell the two apart. That program wants to run in a source package, so it gets an empty one.
 file(GLOB_RECURSE library "${prefix}/libclio.so.*.*")
 file(GLOB systems "${prefix}/bin/clio-*")
+include(${CMAKE_CURRENT_LIST_DIR}/relative_rpaths.cmake)
+clio_keep_relative_rpaths("${prefix}/bin/clio" ${library} ${systems})
 
 # Debian 12 has older libraries than GCC 16 needs, so the package brings them.
 cmake_path(GET library PARENT_PATH library_folder)

@@ -185,7 +185,7 @@ def _how_to_get_tools() -> str:
     packages = re.findall(r"^packages=\((.*?)\)", (_SOURCE / script).read_text("utf-8"), re.MULTILINE | re.DOTALL)[0]
     return (f"Building Clio needs GCC 16, CMake 4.4 and some libraries. For the libraries, run {script} in a checkout, or on Debian and Ubuntu:\n\n"
             f"    sudo apt-get install {' '.join(packages.split())}\n\n"
-            "Then run pip again. A wheel that was built elsewhere needs none of this.")
+            "Then run pip again.")
 
 
 def _cmake(*arguments: Union[str, Path], failure: str) -> None:

@@ -16,6 +16,7 @@
 #        scripts/benchmark.sh --maelstrom [--runs N] [--only TEXT]           Gossip Glomers 3c and 3d with a Go node on one core: seconds and peak memory
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
 
 # from_clean_clone COMMAND WHAT: a row with the minutes
 from_clean_clone() {

@@ -2,6 +2,7 @@
 # Installs missing dependencies, builds Clio, and checks a short example. Arguments replace the example.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
 scripts/install-dependencies.sh --only-program
 cmake --preset release -DCLIO_BUILD_TESTS=OFF >/dev/null
 cores=$(getconf _NPROCESSORS_ONLN)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the README's two commands on HEAD in a fresh Debian that has only the toolchain, as a user with sudo.
+# Runs the README's commands on HEAD in a fresh Debian that has only micromamba, as a user with sudo.
 # It needs micromamba. A compiler or CMake warning is a failure.
 # usage: sudo scripts/fresh-debian.sh SUITE FOLDER
 # A FOLDER from an earlier run is reused, with its packages and its build.
@@ -17,16 +17,15 @@ if [[ ! -e $tree/etc/sudoers.d/user ]]; then
   echo 'user ALL=(ALL) NOPASSWD: ALL' >"$tree/etc/sudoers.d/user"
 fi
 cp /etc/ssl/certs/ca-certificates.crt "$tree/etc/ssl/certs"  # for the download of the toolchain
-install "$(command -v micromamba)" scripts/install-toolchain.sh "$tree/usr/local/bin"
+install "$(command -v micromamba)" "$tree/usr/local/bin"
 git bundle create --quiet "$tree/clio.bundle" HEAD
 
 # The mounts belong to a namespace of their own, so they end with the commands.
 unshare --mount bash -es "$tree" <<'INSIDE' 2>&1 | tee "$tree/log"
 mount --bind "$1" "$1"
 for folder in proc sys dev; do mount --rbind "/$folder" "$1/$folder"; done
-[[ -x $1/usr/local/bin/g++ ]] || chroot "$1" install-toolchain.sh </dev/null
 chroot "$1" su --login user --command '
   git init --quiet clio && cd clio && git fetch --quiet /clio.bundle && git checkout --quiet --force FETCH_HEAD &&
-    scripts/demo.sh && scripts/test.sh' </dev/null
+    scripts/install-toolchain.sh && scripts/demo.sh && scripts/test.sh' </dev/null
 INSIDE
 ! grep -E ':[0-9]+: warning: |^(cc1plus|lto1|/usr/bin/ld): warning|^CMake (Deprecation )?Warning' "$tree/log"

@@ -1,4 +1,4 @@
-#!/bin/sh
+#!/usr/bin/env bash
 # Runs every fuzzer for SECONDS (default: 60), two at a time, and fails if one finds a bug. Seed inputs come from tests/fuzz/corpus and from the malformed files of the
 # adapters' tests. New inputs, including those that break a property, stay in the build directory. Failures are printed last, with the end of the fuzzer's log and the
 # input as base64, so the log is enough to reproduce them. Set CLIO_FUZZ_SEED to generate the same inputs again from the same corpus; by default, each run generates
@@ -6,6 +6,7 @@
 # usage: scripts/fuzz.sh [SECONDS] [READER...]
 set -eu
 cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
 
 fuzz() {
   reader=$1 seconds=$2 found=build-fuzz/corpus/$1 log=build-fuzz/logs/$1

@@ -13,6 +13,8 @@
 #   --site          the tools that build the manual's site
 #   --node          only checks the version of Node.js
 set -euo pipefail
+cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
 
 packages=(libc6-dev binutils ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev
   libutfcpp-dev libutf8proc-dev liburiparser-dev libarchive-dev liblzma-dev libbz2-dev python3)
@@ -56,15 +58,12 @@ fi
 
 # require_version PROGRAM LEAST: exits if the program is missing or older.
 require_version() {
-  local found
-  found=$("$1" --version 2>/dev/null | sed -nE '1s/(.*[ ]|^v)([0-9]+[.][0-9]+)[.][0-9]+.*/\2/p') || true
-  [[ -z $found || $(printf '%s\n' "$found" "$2" | sort -V | head -n 1) != "$2" ]] || return 0
+  ! has_version "$@" || return 0
   echo "clio: Clio needs $1 $2 or later, but this system has ${found:-none}. scripts/install-toolchain.sh installs it." >&2
-  echo "A wheel or a tarball of Clio needs no compiler (docs/install.md)." >&2
   exit 1
 }
 require_version cmake 4.4
-[[ -n ${CXX:-} ]] || require_version g++ 16
+[[ -n ${CXX:-} ]] || has_version g++-16 16 || require_version g++ 16
 [[ " $* " != *" --node "* ]] || require_version node 26
 
 missing=()

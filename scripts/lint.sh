@@ -3,6 +3,7 @@
 # usage: scripts/lint.sh [--tidy]    --tidy adds clang-tidy, which takes minutes on sources that it has not passed before
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
 [[ $* == "" || $* == --tidy ]] || { echo "usage: $0 [--tidy]" >&2; exit 2; }
 scripts/install-dependencies.sh --lint --site  # mypy reads the types of MkDocs
 
@@ -61,10 +62,10 @@ check flake8 "${python[@]}"
 check "mypy --strict --no-error-summary --cache-dir=/dev/null" "${typed[@]}"
 check "eslint --no-ignore --format=unix" "${javascript[@]}"
 scripts/install-test-tools.sh prettier
-if [[ -d build-tools/prettier ]]; then PATH=$PWD/build-tools/prettier/bin:$PATH check "prettier --list-different" src/analysis/report/html/assets/*.js; fi
+PATH=$PWD/build-tools/prettier/bin:$PATH check "prettier --list-different" src/analysis/report/html/assets/*.js
 check gofmt_check "${go[@]}"
 check go_vet "${go_modules[@]}"
-check shellcheck "${shell[@]}"
+check "shellcheck --external-sources" "${shell[@]}"
 if [[ $* == --tidy ]]; then
   scripts/install-dependencies.sh --tidy --systems --cross  # for the headers of the stores' client libraries, and of arm64
   cmake --preset tidy -DCLIO_BUILD_BENCHMARKS=ON >/dev/null

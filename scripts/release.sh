@@ -7,6 +7,7 @@ fail() { echo "clio: $*" >&2; exit 2; }
 [[ ($# -eq 1 || $# -eq 2) && $1 != -* ]] || fail "usage: $0 OUT_FOLDER [TAG]"
 out=$(realpath -m -- "$1") tag=${2:-}
 cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
 
 version=$(sed -n 's/^project(clio VERSION \([0-9.]*\).*/\1/p' CMakeLists.txt)
 [[ -z $tag || ${tag#v} == "$version" ]] || fail "the tag is $tag, but CMakeLists.txt has the version $version; change one of them"

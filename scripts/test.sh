@@ -5,6 +5,7 @@
 #        scripts/test.sh --quick NAME [CTEST OPTION...]  the tests of one directory, in build-dev, where each edited file is compiled separately
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
 cores=$(nproc)
 
 # announce CPU_MINUTES: prints how long that much CPU time takes on this machine. docs/speed.md has the measurements.

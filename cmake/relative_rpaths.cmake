@@ -1,0 +1,12 @@
+# clio_keep_relative_rpaths(FILE...): a package must not search the directories of the machine that built it, such as the private toolchain's.
+function(clio_keep_relative_rpaths)
+  foreach(file IN LISTS ARGN)
+    unset(rpath)
+    unset(runpath)
+    file(READ_ELF "${file}" RPATH rpath RUNPATH runpath)
+    list(APPEND rpath ${runpath})
+    list(FILTER rpath INCLUDE REGEX "^[$]ORIGIN")
+    list(JOIN rpath ":" rpath)
+    file(RPATH_SET FILE "${file}" NEW_RPATH "${rpath}")
+  endforeach()
+endfunction()
