@@ -4,6 +4,7 @@ docs_dir: site/assets
 site_dir: build-site
 use_directory_urls: false
 strict: true
+exclude_docs: '!.*'  # pages link to the CI templates, which are dot files
 hooks: [site/hooks.py]
 extra_css: [manual.css]
 theme:

@@ -10,7 +10,6 @@
 #   --systems       the real stores that `clio record --system` starts, their client libraries, and what the small test stores and images need
 #   --recipes       the Debian packages that the recipes need in addition to --systems
 #   --playground    the WebAssembly compiler
-#   --site          the tools that build the manual's site
 #   --node          only checks the version of Node.js
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -24,7 +23,7 @@ browser=()
 for wanted in "$@"; do
   case $wanted in
     --only-program) ;;
-    --lint) packages+=(clang-format flake8 mypy eslint shellcheck golang-go) ;;
+    --lint) packages+=(clang-format flake8 shellcheck golang-go) ;;
     --tidy) packages+=(clang clang-tidy-22) ;;
     --fuzz) packages+=(clang llvm libclang-rt-dev) ;;
     --valgrind) packages+=(valgrind) ;;
@@ -37,10 +36,9 @@ for wanted in "$@"; do
     --cross) packages+=(g++-aarch64-linux-gnu) ;;  # these two are for tests/arm64
     --emulator) packages+=(qemu-user qemu-system-arm mmdebstrap cpio golang-go) ;;
     --debootstrap) packages+=(debootstrap git) ;;
-    --site) packages+=(mkdocs mkdocs-material) ;;
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
-    *) echo "clio: unknown option $wanted; $0 accepts --only-program, --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --node, --disks, --cross, --emulator, --debootstrap, --site and --playground" >&2; exit 2 ;;
+    *) echo "clio: unknown option $wanted; $0 accepts --only-program, --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --node, --disks, --cross, --emulator, --debootstrap, and --playground" >&2; exit 2 ;;
   esac
 done
 

@@ -1,11 +1,13 @@
 #!/usr/bin/env bash
-# Installs tools that some tests need and Debian does not have, from conda-forge into build-tools/NAME.
+# Installs tools for tests and linting that Debian lacks in a current release, from conda-forge into build-tools/NAME.
 # It needs micromamba on PATH.
 # usage: scripts/install-test-tools.sh NAME...
 #   schemas       check-jsonschema and actionlint, which check the CI templates and the release workflow
 #   glibc-2.28    an old C library, on which the tarball must run
 #   uv            an installer of wheels
-#   prettier      the formatter of the report's scripts
+#   site          MkDocs and its theme, and mypy, which reads their types
+#   go            the current release of Go
+#   javascript    ESLint and prettier. They come from npm
 #   applications  the packages of tests/applications. They come from npm
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -24,11 +26,21 @@ install_applications() {
   ln -sfT "../../$folder/node_modules" tests/applications/node_modules
 }
 
+install_javascript() {
+  local folder=build-tools/javascript
+  [[ ! -f $folder/installed || $(<"$folder/installed") != "$*" ]] || return 0
+  scripts/install-dependencies.sh --node
+  npm install --prefix "$folder" --ignore-scripts --no-audit --no-fund "$@" >&2
+  echo "$*" >"$folder/installed"
+}
+
 for name in "$@"; do
   case $name in
     schemas) conda_install "$name" check-jsonschema actionlint ;;
     glibc-2.28) conda_install "$name" sysroot_linux-64=2.28 ;;
-    prettier) conda_install "$name" prettier=3.8.1 ;;
+    site) conda_install "$name" mkdocs=1.6 mkdocs-material=9.7 mypy=2.3 ;;
+    go) conda_install "$name" go-nocgo=1.26 ;;
+    javascript) install_javascript eslint@10.17.0 @eslint/js@10.0.1 globals@17.16.0 prettier@3.10.3 ;;
     uv) conda_install "$name" uv ;;
     applications) install_applications ;;
     *) echo "clio: unknown tool '$name'; the comment at the top of $0 lists the names" >&2; exit 2 ;;

@@ -5,9 +5,11 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/toolchain.sh
 [[ $* == "" || $* == --tidy ]] || { echo "usage: $0 [--tidy]" >&2; exit 2; }
-scripts/install-dependencies.sh --lint --site  # mypy reads the types of MkDocs
+scripts/install-dependencies.sh --lint
+scripts/install-test-tools.sh javascript site
+PATH=$PWD/build-tools/javascript/node_modules/.bin:$PATH
 
-cpp=() tidy=() python=() typed=() javascript=() go=() go_modules=() shell=()
+cpp=() tidy=() python=() typed=() javascript=() report=() go=() go_modules=() shell=()
 files=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard | grep -vxFf scripts/older-sources.txt)
 while read -r file; do
   [[ -f $file && ! -L $file ]] || continue
@@ -18,6 +20,7 @@ while read -r file; do
     *.cpp) cpp+=("$file") tidy+=("$file") ;;
     tests/*.py) python+=("$file") ;;
     *.py) python+=("$file") typed+=("$file") ;;
+    src/analysis/report/html/assets/*.js) javascript+=("$file") report+=("$file") ;;
     *.js | *.[cm]js) javascript+=("$file") ;;
     *.go) go+=("$file") ;;
     */go.mod) go_modules+=("$file") ;;
@@ -56,13 +59,11 @@ go_vet() {
   return "$status"
 }
 
-export NODE_PATH=${NODE_PATH:-/usr/share/nodejs}  # Debian's eslint needs it if node came from elsewhere
 check "clang-format --dry-run -Werror" "${cpp[@]}"
 check flake8 "${python[@]}"
-check "mypy --strict --no-error-summary --cache-dir=/dev/null" "${typed[@]}"
-check "eslint --no-ignore --format=unix" "${javascript[@]}"
-scripts/install-test-tools.sh prettier
-PATH=$PWD/build-tools/prettier/bin:$PATH check "prettier --list-different" src/analysis/report/html/assets/*.js
+PATH=$PWD/build-tools/site/bin:$PATH check "mypy --strict --no-error-summary --cache-dir=/dev/null" "${typed[@]}"
+check eslint "${javascript[@]}"
+check "prettier --list-different" "${report[@]}"
 check gofmt_check "${go[@]}"
 check go_vet "${go_modules[@]}"
 check "shellcheck --external-sources" "${shell[@]}"

@@ -3,6 +3,6 @@
 # To read it: python3 -m http.server --bind 127.0.0.1 --directory build-site
 set -euo pipefail
 cd "$(dirname "$0")/.."
-scripts/install-dependencies.sh --site
+scripts/install-test-tools.sh site
 scripts/playground.sh
-PYTHONDONTWRITEBYTECODE=1 mkdocs build --quiet
+PYTHONDONTWRITEBYTECODE=1 build-tools/site/bin/mkdocs build --quiet

@@ -4,7 +4,7 @@ import sys
 import time
 from typing import Any
 
-import pymysql  # type: ignore[import]
+import pymysql  # type: ignore[import-untyped]
 
 PORTS = sys.argv[1].split(",")
 

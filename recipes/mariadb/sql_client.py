@@ -3,7 +3,7 @@
 import sys
 from typing import Any, List
 
-import pymysql  # type: ignore[import]
+import pymysql  # type: ignore[import-untyped]
 
 from clio_client import serve, value_of
 

@@ -3,7 +3,7 @@
 import sys
 from typing import Any
 
-import pymongo  # type: ignore[import]
+import pymongo  # type: ignore[import-not-found]
 
 from clio_client import Refused, serve
 

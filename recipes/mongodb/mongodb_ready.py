@@ -3,7 +3,7 @@
 import sys
 import time
 
-import pymongo  # type: ignore[import]
+import pymongo  # type: ignore[import-not-found]
 
 ADDRESSES = sys.argv[1].split(",")
 SETTINGS = {"electionTimeoutMillis": 1000, "heartbeatIntervalMillis": 250, "catchUpTimeoutMillis": 500}

@@ -6,7 +6,7 @@ import select
 import sys
 from typing import Any, List
 
-import psycopg2  # type: ignore[import]
+import psycopg2  # type: ignore[import-untyped]
 from psycopg2 import extensions
 
 from clio_client import Refused, Unknown, serve

@@ -3,7 +3,7 @@
 import sys
 from typing import Any, Set
 
-import pika  # type: ignore[import]
+import pika  # type: ignore[import-not-found]
 
 from clio_client import serve, value_of
 

@@ -3,7 +3,7 @@
 import sys
 from typing import Any, List
 
-import pymysql as driver  # type: ignore[import]  # EDIT: import any DB-API driver, such as psycopg2
+import pymysql as driver  # type: ignore[import-untyped]  # EDIT: import any DB-API driver, such as psycopg2
 
 from clio_client import serve, value_of
 

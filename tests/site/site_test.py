@@ -9,6 +9,7 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+MKDOCS = ROOT / "build-tools/site/bin/mkdocs"
 
 
 class Manual(unittest.TestCase):
@@ -20,7 +21,7 @@ class Manual(unittest.TestCase):
         self.assertLessEqual(len((ROOT / "README.md").read_text().splitlines()), 110)
 
 
-@unittest.skipUnless(shutil.which("mkdocs"), "there is no mkdocs")
+@unittest.skipUnless(MKDOCS.exists(), "there is no mkdocs: scripts/install-test-tools.sh site")
 class Site(unittest.TestCase):
     """Builds a site of two pages with the manual's hooks."""
 
@@ -34,7 +35,7 @@ class Site(unittest.TestCase):
         for name, text in files.items():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
             (root / name).write_text(text)
-        run = subprocess.run(["mkdocs", "build"], cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        run = subprocess.run([MKDOCS, "build"], cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         return run.returncode, run.stdout, root / "build-site"
 
     def test_it_has_the_pages_what_they_link_to_and_a_search(self):

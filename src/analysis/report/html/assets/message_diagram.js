@@ -232,7 +232,7 @@ Timeline.prototype.tagAt = function (x, y) {
 Timeline.prototype.sparseTicks = function () {
   const { places, times } = this.layout.scale,
     ticks = [];
-  for (let i = lowerBound(places, this.view.low); places[i] <= this.view.high; ) {
+  for (let i = lowerBound(places, this.view.low); places[i] <= this.view.high;) {
     ticks.push({ x: this.x(places[i]), text: this.layout.history.time(times[i]) });
     i = Math.max(i + 1, lowerBound(places, this.placeAt(this.x(places[i]) + 96)));
   }
