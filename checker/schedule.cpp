@@ -33,7 +33,7 @@ constexpr std::array kHelpers{&kLinearizable, &kSequential, &kSerializable, &kCa
 
 /// The place of a model in `order`, where null stands for all that are not named.
 std::size_t place_in(std::initializer_list<const Model*> order, const Model& model) {
-  const auto* named = std::find_if(order.begin(), order.end(), [&](const Model* other) { return other != nullptr && *other == model; });
+  const auto named = std::find_if(order.begin(), order.end(), [&](const Model* other) { return other != nullptr && *other == model; });
   return static_cast<std::size_t>((named != order.end() ? named : std::find(order.begin(), order.end(), nullptr)) - order.begin());
 }
 

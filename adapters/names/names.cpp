@@ -143,7 +143,7 @@ std::string_view without_unit(std::string_view name, std::optional<int>& power) 
   }
   if (begin == 0) return name;
   const std::string word = plain_word(name.substr(begin, end - begin));
-  const auto* const unit = std::find_if(kUnits.begin(), kUnits.end(), [&](const Unit& u) { return u.word == word; });
+  const auto unit = std::find_if(kUnits.begin(), kUnits.end(), [&](const Unit& u) { return u.word == word; });
   if (unit == kUnits.end()) return name;
   power = unit->power;
   return name.substr(0, begin);
@@ -303,7 +303,7 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
   for (const auto& [clio, text] : options.columns) {
     const std::vector<std::string_view> lines = lines_of(text);
     const std::vector<std::string> words(lines.begin(), lines.end());
-    const auto* const field = std::find(kFieldNames.begin(), kFieldNames.end(), clio);
+    const auto field = std::find(kFieldNames.begin(), kFieldNames.end(), clio);
     if (field != kFieldNames.end()) {
       const auto position = static_cast<std::size_t>(field - kFieldNames.begin());
       columns_[position] = words;

@@ -211,7 +211,7 @@ int month_called(std::string_view word) {
                                                      "july",    "august",   "september", "october", "november", "december"};
   const std::string name = names::plain_word(word);
   if (name.size() < 3) return 0;
-  const auto* const found = std::find_if(kMonths.begin(), kMonths.end(), [&](std::string_view month) { return month.starts_with(name); });
+  const auto found = std::find_if(kMonths.begin(), kMonths.end(), [&](std::string_view month) { return month.starts_with(name); });
   return found == kMonths.end() ? 0 : static_cast<int>(found - kMonths.begin()) + 1;
 }
 

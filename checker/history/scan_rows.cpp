@@ -10,7 +10,7 @@ namespace clio {
 namespace {
 
 const Value* member_among(const Value& row, std::initializer_list<const char*> names) {
-  const auto* const name = std::find_if(names.begin(), names.end(), [&](const char* one) { return row.member(one) != nullptr; });
+  const auto name = std::find_if(names.begin(), names.end(), [&](const char* one) { return row.member(one) != nullptr; });
   return name == names.end() ? nullptr : row.member(*name);
 }
 

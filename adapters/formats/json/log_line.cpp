@@ -143,7 +143,7 @@ std::string json_of_python(std::string_view text) {
       std::size_t end = at;
       while (end < text.size() && begins_identifier(text[end])) ++end;
       const std::string_view word = text.substr(at, end - at);
-      const auto* const known = std::find_if(kWords.begin(), kWords.end(), [&](const auto& pair) { return pair.first == word; });
+      const auto known = std::find_if(kWords.begin(), kWords.end(), [&](const auto& pair) { return pair.first == word; });
       json += known == kWords.end() ? word : known->second;
       at = end - 1;
     } else {

@@ -35,7 +35,7 @@ constexpr std::array<std::pair<std::string_view, Does>, 14> kStepWords{{{"r", Do
 /// The word may run into the T of its transaction, as in RT1(x).
 std::optional<Does> take_step_word(LineCursor& cursor) {
   const std::string_view rest = cursor.rest();
-  const auto* const end = std::find_if(rest.begin(), rest.end(), [](unsigned char letter) { return std::isalpha(letter) == 0; });
+  const auto end = std::find_if(rest.begin(), rest.end(), [](unsigned char letter) { return std::isalpha(letter) == 0; });
   const std::string word = names::plain_word(rest.substr(0, static_cast<std::size_t>(end - rest.begin())));
   for (const auto& [spelling, does] : kStepWords) {
     if (word != spelling && word != std::string(spelling) + "t") continue;
@@ -49,7 +49,7 @@ std::optional<std::uint64_t> take_subscript_digits(LineCursor& cursor) {
   constexpr std::array<std::string_view, 10> kDigits{"₀", "₁", "₂", "₃", "₄", "₅", "₆", "₇", "₈", "₉"};
   std::string digits;
   while (true) {
-    const auto* const digit = std::find_if(kDigits.begin(), kDigits.end(), [&](std::string_view one) { return cursor.take(one); });
+    const auto digit = std::find_if(kDigits.begin(), kDigits.end(), [&](std::string_view one) { return cursor.take(one); });
     if (digit == kDigits.end()) return LineCursor(digits).natural();
     digits += std::to_string(digit - kDigits.begin());
   }

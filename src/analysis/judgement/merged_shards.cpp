@@ -41,7 +41,7 @@ constexpr std::array kOutcomes{ExitStatus::holds, ExitStatus::undecided, ExitSta
 
 std::size_t rank_of(const OrderedJson& result) {
   const std::string verdict = result.at("verdict");
-  const auto* const found = std::find_if(kAnswers.begin(), kAnswers.end(), [&](Answer answer) { return name_of(answer) == verdict; });
+  const auto found = std::find_if(kAnswers.begin(), kAnswers.end(), [&](Answer answer) { return name_of(answer) == verdict; });
   return static_cast<std::size_t>(found - kAnswers.begin());
 }
 
