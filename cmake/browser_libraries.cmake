@@ -8,6 +8,7 @@ foreach(header IN ITEMS boost nlohmann uriparser utf8cpp xxhash.h xxh3.h)
   file(CREATE_LINK /usr/include/${header} ${clio_headers}/${header} SYMBOLIC)
 endforeach()
 include_directories(SYSTEM ${clio_headers})
+add_compile_definitions(BOOST_NO_CXX98_FUNCTION_BASE)  # Boost 1.74 would use std::unary_function, which libc++ has removed
 
 # clio_library(NAME FOLDER SOURCE...): FOLDER, below CLIO_SOURCES, has the headers
 function(clio_library name folder)

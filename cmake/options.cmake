@@ -87,14 +87,10 @@ endforeach()
 add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
-  message(FATAL_ERROR "Clio needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}")
+  message(FATAL_ERROR "Clio needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
+                      "scripts/install-toolchain.sh installs it. Then delete ${PROJECT_BINARY_DIR}/CMakeCache.txt.")
 endif()
-# Debian's Emscripten has no C++23, so what the playground compiles is C++20. So are the installed headers.
-if(EMSCRIPTEN)
-  set(CMAKE_CXX_STANDARD 20)
-else()
-  set(CMAKE_CXX_STANDARD 23)
-endif()
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # a scanned source is left out of its unity batch
 
 add_library(clio_build_options INTERFACE)

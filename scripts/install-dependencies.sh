@@ -9,7 +9,6 @@
 #   --browser       Debian's Chromium, for the tests of reports; if it is not available, those tests are skipped
 #   --systems       the real stores that `clio record --system` starts, their client libraries, and what the small test stores and images need
 #   --recipes       the Debian packages that the recipes need in addition to --systems
-#   --playground    the WebAssembly compiler
 #   --node          only checks the version of Node.js
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -36,9 +35,8 @@ for wanted in "$@"; do
     --cross) packages+=(g++-aarch64-linux-gnu) ;;  # these two are for tests/arm64
     --emulator) packages+=(qemu-user qemu-system-arm mmdebstrap cpio golang-go) ;;
     --debootstrap) packages+=(debootstrap git) ;;
-    --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
-    *) echo "clio: unknown option $wanted; $0 accepts --only-program, --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --node, --disks, --cross, --emulator, --debootstrap, and --playground" >&2; exit 2 ;;
+    *) echo "clio: unknown option $wanted; $0 accepts --only-program, --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --node, --disks, --cross, --emulator and --debootstrap" >&2; exit 2 ;;
   esac
 done
 

@@ -1,11 +1,14 @@
 #!/usr/bin/env bash
 # Builds the playground: build/clio.html, a single file that checks histories in a browser, offline. Installs missing dependencies.
 # CLIO_PLAYGROUND_OPTIMISED=0 takes a third of the time, but produces a large, slow page that is meant for tests.
-# Fails if apt has no emscripten, or no source package for a library.
+# It uses the Emscripten on the PATH if that has version 4 or later. Otherwise it installs conda-forge's, which needs micromamba.
+# usage: scripts/playground.sh [--syntax]    --syntax only checks that Clio's sources compile
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
+[[ $* == "" || $* == --syntax ]] || { echo "usage: $0 [--syntax]" >&2; exit 2; }
 missing() { echo "clio: cannot build the playground: $1" >&2; exit 1; }
-scripts/install-dependencies.sh --playground
+scripts/install-dependencies.sh
 sources=$PWD/build-playground/sources
 
 # No browser has the libraries that Clio links, so their sources are compiled along. apt gets them from where it gets the packages, with lists of its own, so this system's stay as they are.
@@ -28,10 +31,23 @@ fetch_sources() {
 }
 [[ -d $sources/utf8proc ]] || fetch_sources
 
-export NODE_PATH=${NODE_PATH:-/usr/share/nodejs}  # emscripten's own scripts look there for their packages, but not if node came from elsewhere
+if ! has_version emcc 4.0; then
+  conda_install emscripten emscripten=4 nodejs=26
+  conda_install binaryen binaryen=121  # the package above depends on version 117, which cannot link optimised code
+  export PATH=$PWD/build-tools/emscripten/bin:$PATH EM_BINARYEN_ROOT=$PWD/build-tools/binaryen
+fi
+
+if [[ $* == --syntax ]]; then
+  emcmake cmake --preset playground -B build-playground-syntax -DCMAKE_ADD_CUSTOM_COMMAND_DEPENDS_EXPLICIT_ONLY=ON \
+    -DCMAKE_BUILD_TYPE=Syntax -DCMAKE_CXX_FLAGS_SYNTAX="-fsyntax-only -Wno-unused-command-line-argument -DNDEBUG" >/dev/null
+  ninja -C build-playground-syntax -t inputs clio_module | grep '[.]o$' | grep -v -e /sources/ -e clio_cadical |
+    xargs ninja -C build-playground-syntax -k 0
+  exit
+fi
+
 options=()
 [[ ${CLIO_PLAYGROUND_OPTIMISED:-1} != 0 ]] || options=(-DCMAKE_BUILD_TYPE=Quick -DCMAKE_{C,CXX}_FLAGS_QUICK="-O0 -DNDEBUG" -DCMAKE_EXE_LINKER_FLAGS_QUICK=-O1)
-cmake --preset playground "${options[@]}" >/dev/null
+emcmake cmake --preset playground "${options[@]}" >/dev/null
 cmake --build --preset playground --target clio_module
 mkdir -p build
 python3 src/apps/playground/page/assemble.py build-playground/bin/clio_module.js build/clio.html

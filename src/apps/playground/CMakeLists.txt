@@ -11,5 +11,5 @@ add_executable(clio_module module.cpp)
 target_link_libraries(clio_module PRIVATE clio_playground clio_build_options)
 target_link_options(clio_module PRIVATE
   -sMODULARIZE=1 -sEXPORT_NAME=ClioModule -sENVIRONMENT=web,worker
-  -sEXPORTED_FUNCTIONS=_clio_playground_answer,_clio_playground_store,_malloc,_free -sINVOKE_RUN=0
-  -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sFILESYSTEM=0)
+  -sEXPORTED_FUNCTIONS=_clio_playground_answer,_clio_playground_store,_malloc,_free -sEXPORTED_RUNTIME_METHODS=HEAPU8 -sINVOKE_RUN=0
+  -sSTACK_SIZE=5MB -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sFILESYSTEM=0)
