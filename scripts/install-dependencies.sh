@@ -22,9 +22,9 @@ browser=()
 for wanted in "$@"; do
   case $wanted in
     --only-program) ;;
-    --lint) packages+=(clang-format flake8 shellcheck golang-go) ;;
-    --tidy) packages+=(clang clang-tidy-22) ;;
-    --fuzz) packages+=(clang llvm libclang-rt-dev) ;;
+    --lint) packages+=(clang-format-22 flake8 shellcheck golang-go) ;;
+    --tidy) packages+=(clang-22 clang-tidy-22 libc6-dev-arm64-cross) ;;
+    --fuzz) packages+=(clang-22 llvm-22 libclang-rt-22-dev) ;;
     --valgrind) packages+=(valgrind) ;;
     --clients) packages+=("${clients[@]}") ;;  # the stores' client libraries, without the servers
     --systems) packages+=("${clients[@]}" redis-server memcached postgresql etcd-server etcd-client zookeeper openssl golang-go gdb tshark musl-tools busybox gosu tini) ;;

@@ -59,7 +59,7 @@ go_vet() {
   return "$status"
 }
 
-check "clang-format --dry-run -Werror" "${cpp[@]}"
+check "clang-format-22 --dry-run -Werror" "${cpp[@]}"
 check flake8 "${python[@]}"
 PATH=$PWD/build-tools/site/bin:$PATH check "mypy --strict --no-error-summary --cache-dir=/dev/null" "${typed[@]}"
 check eslint "${javascript[@]}"
@@ -68,7 +68,7 @@ check gofmt_check "${go[@]}"
 check go_vet "${go_modules[@]}"
 check "shellcheck --external-sources" "${shell[@]}"
 if [[ $* == --tidy ]]; then
-  scripts/install-dependencies.sh --tidy --systems --cross  # for the headers of the stores' client libraries, and of arm64
+  scripts/install-dependencies.sh --tidy --systems  # for the headers of the stores' client libraries
   cmake --preset tidy -DCLIO_BUILD_BENCHMARKS=ON >/dev/null
   check "scripts/tidy.py build-tidy" "${tidy[@]}"
 fi

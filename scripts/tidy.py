@@ -41,7 +41,7 @@ def digest(file: str) -> str:
 
 def record_of(together: str, flags: Flags, checks: str) -> Path | None:
     """The file that records a pass of all that this file includes, as it is now. None if that cannot be listed."""
-    rule = subprocess.run(["clang++", *flags, "-D__clang_analyzer__", "-M", together], capture_output=True, text=True, check=False)
+    rule = subprocess.run(["clang++-22", *flags, "-D__clang_analyzer__", "-M", together], capture_output=True, text=True, check=False)
     if rule.returncode != 0:
         return None
     inputs = [*shlex.split(rule.stdout.replace("\\\n", " "))[2:], ".clang-tidy", os.path.abspath(__file__)]
@@ -84,7 +84,8 @@ def main(build: str, *arguments: str) -> int:
     with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         jobs = [pool.submit(check, sources, flags) for (_, flags), sources in sorted(targets.items(), key=lambda target: -len(target[1]))]
         for source in sorted(strays):
-            target = [f"--extra-arg=--target={Path(source).stem}-linux-gnu"] if Path(source).parent.name == "processor" else []
+            triple = f"{Path(source).stem}-linux-gnu"
+            target = [f"--extra-arg=--target={triple}", f"--extra-arg=-idirafter/usr/{triple}/include"] if Path(source).parent.name == "processor" else []
             jobs.append(pool.submit(tidy, source, "-p", build, *target))
         findings = "".join(job.result() for job in jobs)
     print(findings, end="")
