@@ -45,6 +45,7 @@ class Project:
 
     The server's reads lag by `lag` seconds. Its start number `broken_start`, counted from 1, fails.
     Stand-ins for git and cpack count the builds of Clio; the one for apt-get installs a package by linking to the built clio.
+    A build needs micromamba, which a job gets from its image or from an action. Like the real sudo, the stand-in resets the PATH.
     """
 
     def __init__(self, folder, lag=0, broken_start=0):
@@ -68,10 +69,11 @@ class Project:
         self.commit()
 
         write_script(folder / "source/scripts/install-dependencies.sh", "mkdir build")
+        write_script(folder / "source/scripts/install-toolchain.sh", f"micromamba; cp -r '{folder}/build-tools' .")
+        write_script(folder / "build-tools/toolchain/bin/cmake", "")
+        write_script(folder / "build-tools/toolchain/bin/cpack", f"echo >>'{folder}/builds'; echo package >clio_0_all.deb")
         write_script(folder / "bin/git", f"""[ "$1" = clone ] || exec {shutil.which("git")} "$@"; for target; do :; done; cp -r '{folder}/source/.' "$target" """)
-        write_script(folder / "bin/cmake", "")
-        write_script(folder / "bin/cpack", f"echo >>'{folder}/builds'; echo package >clio_0_all.deb")
-        write_script(folder / "bin/sudo", 'exec "$@"')
+        write_script(folder / "bin/sudo", f"""PATH=$PREFIX/bin:'{folder}/bin':/usr/bin:/bin exec "$@" """)
         write_script(folder / "bin/apt-get", f"""case $* in *./clio.deb*) test -f clio.deb; ln -sf '{CLIO}' "$PREFIX/bin/clio" ;; esac""")
         (folder / "bin/python3").symlink_to(sys.executable)
 
@@ -103,6 +105,14 @@ class Job:
         shutil.copytree(self.project.repository, self.checkout, dirs_exist_ok=True)
         return self
 
+    def use_image(self, image):
+        assert image["name"].startswith("mambaorg/micromamba:"), image
+        self.set_up_micromamba()
+
+    def set_up_micromamba(self):
+        write_script(self.prefix / "micromamba-bin/micromamba", "")
+        self.variables["PATH"] = f"{self.prefix}/micromamba-bin:{self.variables['PATH']}"
+
     def with_clio(self):
         (self.prefix / "bin/clio").symlink_to(CLIO)
         return self
@@ -123,6 +133,8 @@ def github_step(job, step, store):
         job.run("bash", "-ec", step["run"])
     elif action == "actions/checkout":
         job.check_out()
+    elif action == "mamba-org/setup-micromamba":
+        job.set_up_micromamba()
     elif action in ("actions/cache", "actions/cache/restore"):
         copy_files(paths, store / "cache", job.checkout, follow_links=False)
     elif action == "actions/cache/save":
@@ -144,7 +156,7 @@ def github_step(job, step, store):
 
 
 def github(project, path):
-    """Returns the status of the job `gate`, or None if it did not run. The artifacts are in the project's folder artifacts/."""
+    """Returns the status of the last job, or None if it did not run. The artifacts are in the project's folder artifacts/."""
     workflow = yaml.safe_load(path.read_text())
     runs_after_failure = {None: False, "always()": True, "steps.cache.outputs.cache-hit != 'true'": False}
     statuses = {}
@@ -156,12 +168,12 @@ def github(project, path):
         for shard in description.get("strategy", {}).get("matrix", {}).get("shard", [0])[:SHARDS]:
             values = {"matrix.shard": shard, "strategy.job-total": SHARDS, "steps.cache.outputs.cache-primary-key": "key"}
             steps = json.loads(re.sub(r"\$\{\{ (.*?) \}\}", lambda found: str(values[found[1]]), json.dumps(description["steps"])))
-            job = project.new_job(GITHUB_BASE_REF="main", **workflow["env"])
+            job = project.new_job(GITHUB_BASE_REF="main", **workflow.get("env", {}))
             for step in steps:
                 if runs_after_failure[step.get("if")] or job.status == 0:
                     github_step(job, step, project.folder)
             statuses[name] = statuses[name] or job.status
-    return statuses["gate"]
+    return statuses[name]
 
 
 def gitlab(project, path):
@@ -180,6 +192,7 @@ def gitlab(project, path):
         cached, kept = description.get("cache", {}).get("paths", []), description["artifacts"]
         for index in range(1, min(description.get("parallel", 1), SHARDS) + 1):
             job = project.new_job(CI_NODE_INDEX=str(index), CI_NODE_TOTAL=str(SHARDS), CI_MERGE_REQUEST_DIFF_BASE_SHA="HEAD^1").check_out()
+            job.use_image(description.get("image") or default["image"])
             copy_files(cached, cache, job.checkout, follow_links=False)
             for folder in earlier:
                 shutil.copytree(folder, job.checkout, symlinks=True, dirs_exist_ok=True)
@@ -189,7 +202,7 @@ def gitlab(project, path):
                 artifacts.append(project.folder / "artifacts" / (f"{name}-{index}" if "parallel" in description else name))
                 copy_files(kept["paths"], job.checkout, artifacts[-1], follow_links=False, excluded=kept.get("exclude", ()))
             statuses[name] = statuses[name] or job.status
-    return statuses["gate"]
+    return statuses[name]
 
 
 def kubernetes(project, path):

@@ -1,7 +1,8 @@
 #!/bin/sh
 # Installs Clio; run it as root. The package is built or downloaded once, and kept in the current directory (clio.deb or clio.tar.gz) for a cache or later jobs.
-#     clio/install.sh https://example.org/clio.git                 builds from source, on Debian or Ubuntu with GCC 16 and CMake 4.4
+#     clio/install.sh https://example.org/clio.git                 builds from source, on Debian or Ubuntu
 #     clio/install.sh https://example.org/clio-0.9.0-Linux.tar.gz  unpacks a release's tarball into $PREFIX (/usr/local), on any Linux
+# A build needs GCC 16 and CMake 4.4. If micromamba is on the PATH, they are downloaded into the temporary build directory.
 # On arm64, the tarball's name ends in -Linux-aarch64.tar.gz.
 # You can also pass a local path instead of a tarball's URL. A .deb works the same way, but only on the system that it was built for.
 set -eu
@@ -30,7 +31,16 @@ case $from in
       apt_install ca-certificates git
       source=$(mktemp -d)
       git clone -q --depth 1 "${from:?pass the URL of a Clio repository or package}" "$source"
-      (cd "$source" && scripts/install-dependencies.sh && cmake --preset release -DCLIO_BUILD_TESTS=OFF && cmake --build build && cd build && cpack -G DEB)
+      (
+        cd "$source"
+        if command -v micromamba >/dev/null; then scripts/install-toolchain.sh; fi
+        PATH=$source/build-tools/toolchain/bin:$PATH
+        scripts/install-dependencies.sh
+        cmake --preset release -DCLIO_BUILD_TESTS=OFF
+        cmake --build build
+        cd build
+        cpack -G DEB
+      )
       mv "$source"/build/clio_*.deb $package
     fi ;;
 esac

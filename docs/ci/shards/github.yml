@@ -11,7 +11,8 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/cache@v6
         with: {path: "clio.deb\nclio.tar.gz", key: clio-1}  # change the key to get a newer Clio
-      - run: sudo clio/install.sh "$CLIO_FROM"
+      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}  # only needed to build Clio from source
+      - run: sudo env "PATH=$PATH" clio/install.sh "$CLIO_FROM"
       - uses: actions/upload-artifact@v7
         with: {name: clio, path: "clio.deb\nclio.tar.gz", overwrite: true}
   shard:

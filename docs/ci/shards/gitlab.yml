@@ -1,7 +1,10 @@
 # Runs the gate in eight jobs, each with its own server. Use this file instead of .gitlab-ci.yml.
 stages: [clio, shards, gate]
 default:
-  image: debian:12
+  image:
+    name: mambaorg/micromamba:2-debian13  # micromamba is only needed to build Clio from source
+    docker: {user: root}
+    kubernetes: {user: 0}
   before_script:
     - clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
 clio:  # builds or fetches Clio; jobs in later stages receive the package and only install it

@@ -10,7 +10,8 @@ jobs:
       - uses: actions/cache/restore@v6
         id: cache
         with: {path: "clio.deb\nclio.tar.gz", key: clio-1}  # change the key to get a newer Clio
-      - run: sudo clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
+      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}  # only needed to build Clio from source
+      - run: sudo env "PATH=$PATH" clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
       - uses: actions/cache/save@v6
         if: steps.cache.outputs.cache-hit != 'true'
         with: {path: "clio.deb\nclio.tar.gz", key: '${{ steps.cache.outputs.cache-primary-key }}'}

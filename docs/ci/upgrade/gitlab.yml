@@ -1,5 +1,8 @@
 upgrade:
-  image: debian:12
+  image:
+    name: mambaorg/micromamba:2-debian13  # micromamba is only needed to build Clio from source
+    docker: {user: root}
+    kubernetes: {user: 0}
   rules: [{if: $CI_PIPELINE_SOURCE == "merge_request_event"}]
   cache: {key: clio-1, paths: [clio.deb, clio.tar.gz], when: always}  # change the key to get a newer Clio
   script:
