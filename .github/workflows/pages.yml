@@ -7,7 +7,7 @@ concurrency: pages  # one deployment at a time
 jobs:
   build:
     runs-on: ubuntu-24.04
-    container: debian:12  # the playground is tested with this release's emscripten
+    container: debian:12
     steps:
       - run: |
           apt-get update -qq

@@ -3,21 +3,34 @@ name: release
 on: {push: {tags: ['v*']}}
 permissions: {}
 jobs:
-  build:
-    strategy: {matrix: {runner: [ubuntu-24.04, ubuntu-24.04-arm]}}
-    runs-on: ${{ matrix.runner }}
-    container: debian:12  # the .deb is for this release, and the playground is tested with its emscripten
+  playground:  # one page for both architectures, because conda-forge has no Emscripten for Linux on arm64
+    runs-on: ubuntu-24.04
+    container: debian:12
     permissions: {contents: read}
     steps:
-      - run: |
+      - &install-git
+        run: |
           apt-get update -qq
           apt-get install -qq --no-install-recommends ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the program names its commit
-      - uses: actions/checkout@v7
-        with: {persist-credentials: false}
+      - {uses: actions/checkout@v7, with: {persist-credentials: false}}
       - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}
       - run: scripts/install-toolchain.sh
-      - run: scripts/release.sh build-packages "$GITHUB_REF_NAME"
+      - run: scripts/playground.sh
+      - {uses: actions/upload-artifact@v7, with: {name: playground, path: build/clio.html, if-no-files-found: error, overwrite: true}}
+  build:
+    needs: playground
+    strategy: {matrix: {runner: [ubuntu-24.04, ubuntu-24.04-arm]}}
+    runs-on: ${{ matrix.runner }}
+    container: debian:12  # the .deb is for this release
+    permissions: {contents: read}
+    steps:
+      - *install-git
+      - {uses: actions/checkout@v7, with: {persist-credentials: false}}
+      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}
+      - run: scripts/install-toolchain.sh
+      - {uses: actions/download-artifact@v8, with: {name: playground, path: build-page}}
+      - run: CLIO_PAGE=build-page/clio.html scripts/release.sh build-packages "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@v7
         with: {name: 'release-${{ matrix.runner }}', path: build-packages/, if-no-files-found: error, overwrite: true}
   try:
