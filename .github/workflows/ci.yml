@@ -10,7 +10,10 @@ jobs:
       fail-fast: false
       matrix: {stages: [tests, mutants, fuzz, gate instructions arm64, playground site, lint]}  # stages of one job share a build
     runs-on: ubuntu-24.04
-    env: {XDG_CACHE_HOME: /cache, CCACHE_MAXSIZE: 600M}  # ccache and scripts/tidy.py keep their results there
+    env:
+      XDG_CACHE_HOME: /cache  # ccache and scripts/tidy.py keep their results there
+      CCACHE_MAXSIZE: 600M
+      CCACHE_COMPILERCHECK: '%compiler% --version'  # each job installs the compiler, so its date differs
     timeout-minutes: 90
     container:
       image: debian:12

@@ -5,7 +5,7 @@ on:
   workflow_dispatch: {}
   workflow_call: {}
 permissions: {contents: read}
-env: {CCACHE_MAXSIZE: 2G}
+env: {CCACHE_MAXSIZE: 2G, CCACHE_COMPILERCHECK: '%compiler% --version'}  # each job installs the compiler, so its date differs
 jobs:
   list:
     runs-on: ubuntu-24.04
@@ -26,7 +26,7 @@ jobs:
     steps:
       - {uses: actions/checkout@v7, with: {persist-credentials: false}}
       - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}}
-      - run: sudo env "PATH=$PATH" scripts/install-toolchain.sh
+      - run: scripts/install-toolchain.sh
       - run: scripts/demo.sh
       - run: scripts/test.sh
   build:  # fills the compiler's cache, so that the parts only link
