@@ -3,7 +3,7 @@
 The build must work offline, and Debian 12 does not have scikit-build-core.
 
 The wheel (PEP 427) contains python/clio.py as the package `clio`, and the prefix that `cmake --install` creates. pip unpacks that prefix into the
-environment, so `clio` starts without Python. The wheel omits libclio.so, because Python would have to load it with the machine's C library.
+environment, so `clio` starts without Python. The wheel omits libclio.so, which the module does not use.
 
 The only setting is `--config-settings build-dir=DIR`, which packages an existing build in DIR. Like cpack, it then builds only the `systems` target.
 """

@@ -11,12 +11,10 @@
     verdict = clio.check("history.rec", "linearizable")
     assert verdict, verdict.explanation
 
-Requires Python 3.8 and only its standard library. check() also requires Clio itself: the library libclio.so.0 or the program clio.
-pip installs the program with this module.
+Requires Python 3.8 and only its standard library. check() also requires the program clio, which pip installs with this module.
 """
 
 import atexit
-import ctypes
 import errno
 import io
 import json
@@ -29,10 +27,9 @@ import sys
 import tempfile
 import threading
 import time
-from concurrent.futures import Future
 from contextlib import suppress
 from decimal import Decimal
-from functools import lru_cache, partial
+from functools import lru_cache
 from typing import Any, BinaryIO, Callable, Dict, Iterable, List, Mapping, NamedTuple, Optional, Sequence, Set, Tuple, Union, overload
 
 __all__ = ["Error", "Operation", "Recorder", "Verdict", "Verdicts", "anomalies", "check"]
@@ -493,7 +490,7 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
     object  -- the object type, if it is not built in: the path of a Lua script that specifies what a correct server would do, or the name of
                an object that ships with Clio
     format  -- the history's format, as for `clio check --format`; by default, it is detected
-    columns -- the meaning of the names in a table or in JSON, such as {"process": "user", "write": "save"}; requires the program `clio`
+    columns -- the meaning of the names in a table or in JSON, such as {"process": "user", "write": "save"}
     timeout -- the time limit for each model, in seconds; if it is reached, the verdict is unknown
     memory  -- the memory limit for each model's search tables, in MiB; if it is reached, the verdict is unknown
     staleness -- the bound of bounded-staleness: "500ms", or a number in the unit of the history's times
@@ -506,12 +503,7 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
     names = _model_names(models, timeout, memory)
     source = _source(history, format, None if object is None else os.fsdecode(object))
     source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order, allow_untested=allow_untested)
-    library = _library()
-    if library is not None and not columns:
-        judged = _interruptible(partial(_judged_by_library, library, source, ",".join(names), timeout, memory))
-    else:
-        judged = _judged_by_program(source, ",".join(names), columns, timeout, memory)
-    _raise_error_in(judged, source)
+    judged = _judged(source, names, columns, timeout, memory)
     warnings, codes = judged.get("warnings", []), judged.get("warning_codes", [])
     verdicts = [Verdict(result, warnings, source, codes) for result in judged["results"]]
     for verdict in verdicts:
@@ -532,7 +524,7 @@ def anomalies(history: History, models: Union[str, List[str], Tuple[str, ...], N
 
     trace -- a trace of the included store, as evidence for the causes; by default, Clio looks for one beside the history
 
-    Requires the program `clio`. If a limit has stopped the list of a model, `exact` is False in its rows. Raises Error if that leaves no row
+    If a limit has stopped the list of a model, `exact` is False in its rows. Raises Error if that leaves no row
     for a violated model, if a model that you named is undecided, or if the history tests nothing: an empty list would look like a pass.
     """
     names = _model_names(models, timeout, memory)
@@ -540,8 +532,7 @@ def anomalies(history: History, models: Union[str, List[str], Tuple[str, ...], N
     source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order, allow_untested=allow_untested)
     with tempfile.TemporaryDirectory() as folder:
         path = os.path.join(folder, "anomalies.jsonl")
-        judged = _judged_by_program(source, ",".join(names), columns, timeout, memory, {"--anomalies": path, "--trace": None if trace is None else os.fsdecode(trace)})
-        _raise_error_in(judged, source)
+        judged = _judged(source, names, columns, timeout, memory, {"--anomalies": path, "--trace": None if trace is None else os.fsdecode(trace)})
         rows: List[Dict[str, Any]] = []
         with suppress(FileNotFoundError), open(path, encoding="utf-8") as lines:  # a list that was stopped before its first row is not written
             rows = [json.loads(line) for line in lines]
@@ -566,12 +557,6 @@ def _model_names(models: Union[str, List[str], Tuple[str, ...], None], *limits: 
         if limit is not None and not limit > 0:
             raise Error(f"the limit {limit} is not greater than 0")
     return names
-
-
-def _raise_error_in(judged: Dict[str, Any], source: "_Source") -> None:
-    if "error" in judged:
-        line, message = judged["error"]["line"], judged["error"]["message"]
-        raise Error(source.place + (f"line {line}: " if line else "") + message)
 
 
 class _Source(NamedTuple):
@@ -638,13 +623,6 @@ def _duration(duration: Optional[Duration]) -> Optional[str]:
     return f"{Decimal(repr(duration)):f}" if isinstance(duration, float) else None if duration is None else str(duration)
 
 
-def _near(folder: str, name: str) -> List[str]:
-    """Returns candidate paths for `name`: next to this file and, if this file is PREFIX/lib/python3/dist-packages/clio.py, in PREFIX/`folder`."""
-    here = os.path.dirname(os.path.abspath(__file__))
-    installed = os.path.basename(here) == "dist-packages"
-    return [os.path.join(here, name)] + [os.path.normpath(os.path.join(here, "..", "..", "..", folder, name))] * installed
-
-
 def _program_of_wheel() -> Optional[str]:
     """The program that pip installed with this module. None if pip did not install the module."""
     if not __version__ or not __package__:
@@ -657,80 +635,18 @@ def _program_of_wheel() -> Optional[str]:
     return None
 
 
-def _library() -> Optional[ctypes.CDLL]:
-    if _program_of_wheel():  # a library on this machine may be of another version
-        return None
-    for path in [*_near("lib", "libclio.so.0"), "libclio.so.0"]:  # the last one where the linker finds it
-        try:
-            return ctypes.CDLL(path)
-        except OSError:
-            pass
-    return None
-
-
 def _program() -> str:
+    """Looks in $CLIO, in the wheel, next to this file, in the installation that contains this file, and on the PATH."""
+    here = os.path.dirname(os.path.abspath(__file__))
+    candidates = [os.path.join(here, "clio")]
+    if os.path.basename(here) == "dist-packages":  # PREFIX/lib/python3/dist-packages
+        candidates.append(os.path.normpath(os.path.join(here, "../../../bin/clio")))
     program = os.environ.get("CLIO") or _program_of_wheel()
-    for name in [*_near("bin", "clio"), "clio"]:
+    for name in [*candidates, "clio"]:
         program = program or shutil.which(name)
     if program:
         return program
-    raise Error("neither the library libclio.so.0 nor the program clio was found; put one of them next to clio.py, or set CLIO to the program's path")
-
-
-def _interruptible(call: Callable[[], Dict[str, Any]]) -> Dict[str, Any]:
-    """Calls the library on another thread: Python handles Ctrl-C only between calls, and a search may take hours."""
-    answer: "Future[Dict[str, Any]]" = Future()
-
-    def run() -> None:
-        try:
-            answer.set_result(call())
-        except BaseException as error:
-            answer.set_exception(error)
-
-    threading.Thread(target=run, daemon=True).start()
-    return answer.result()
-
-
-class _Options(ctypes.Structure):
-    """clio_options of clio.h."""
-
-    _fields_ = [("timeout_seconds", ctypes.c_double), ("memory_mib", ctypes.c_size_t), ("jobs", ctypes.c_uint), ("witness", ctypes.c_int)]
-
-
-class _Reading(ctypes.Structure):
-    """clio_reading of clio.h."""
-
-    _fields_ = [("object", ctypes.c_void_p), ("format", ctypes.c_char_p), ("staleness", ctypes.c_char_p), ("settled_after", ctypes.c_char_p)]
-
-
-def _judged_by_library(library: ctypes.CDLL, source: _Source, models: str, timeout: Optional[float], memory: Optional[int]) -> Dict[str, Any]:
-    object, history, text = ctypes.c_void_p(), ctypes.c_void_p(), ctypes.c_void_p()
-    try:
-        if source.object is not None and library.clio_object_from_lua(os.fsencode(source.object), None, ctypes.byref(object), ctypes.byref(text)) != 0:
-            raise Error(ctypes.string_at(text.value or 0).decode())
-        reading = _Reading(object, *(None if word is None else word.encode() for word in (source.format, source.staleness, source.settled_after)))
-        if source.path is None:
-            status = library.clio_load_text_with(ctypes.byref(reading), source.text, ctypes.c_size_t(len(source.text)), ctypes.byref(history), ctypes.byref(text))
-        else:
-            status = library.clio_load_file_with(ctypes.byref(reading), source.path, ctypes.byref(history), ctypes.byref(text))
-        if status == 0 and source.version_order:
-            status = library.clio_declare_version_order(history, ctypes.byref(text))
-        if status == 0 and source.allow_untested:
-            library.clio_allow_untested(history)
-        if status == 0:
-            options = _Options(timeout or 0, memory or 0, os.cpu_count() or 1, 0)
-            library.clio_check(history, models.encode(), ctypes.byref(options), ctypes.byref(text))
-        if not text:
-            raise MemoryError("Clio could not allocate memory for its result")
-        answer = ctypes.string_at(text.value or 0).decode()
-    finally:
-        library.clio_free_text(text)
-        library.clio_free_history(history)
-        library.clio_free_object(object)
-    if status != 0:
-        raise Error(source.place + answer)
-    judged: Dict[str, Any] = json.loads(answer)
-    return judged
+    raise Error("the program clio was not found; put it on the PATH or next to clio.py, or set CLIO to its path")
 
 
 class _NoResponse(Error):
@@ -839,9 +755,10 @@ def _run_check(arguments: List[bytes], stdin: bytes) -> Tuple[int, bytes, bytes]
     return _Worker(inherited).check(arguments, stdin)
 
 
-def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str, str]], timeout: Optional[float], memory: Optional[int],
-                       more_options: Optional[Dict[str, Optional[str]]] = None) -> Dict[str, Any]:
-    options = {"--model": models, "--object": source.object, "--format": source.format, "--columns": columns and json.dumps(columns), "--timeout": timeout, "--memory": memory,
+def _judged(source: _Source, models: List[str], columns: Optional[Dict[str, str]], timeout: Optional[float], memory: Optional[int],
+            more_options: Optional[Dict[str, Optional[str]]] = None) -> Dict[str, Any]:
+    """Returns the output of `clio check --json`. Raises Error if the history or an option is invalid."""
+    options = {"--model": ",".join(models), "--object": source.object, "--format": source.format, "--columns": columns and json.dumps(columns), "--timeout": timeout, "--memory": memory,
                "--staleness": source.staleness, "--settled-after": source.settled_after, **(more_options or {})}
     arguments = ["--json", *(f"{option}={value}" for option, value in options.items() if value)]
     arguments += ["--version-order"] if source.version_order else []
@@ -855,6 +772,9 @@ def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str,
         for prefix in ("clio: ", "--object: "):
             said = said[len(prefix):] if said.startswith(prefix) else said
         raise Error(said or f"clio check exited with status {status}")
+    if "error" in judged[0]:
+        line, message = judged[0]["error"]["line"], judged[0]["error"]["message"]
+        raise Error(source.place + (f"line {line}: " if line else "") + message)
     return judged[0]
 
 

@@ -1,6 +1,6 @@
-"""The Python module, as a test suite uses it: recording from threads and from a process that is killed, both ways of judging, bad input, the example.
+"""The Python module, as a test suite uses it: recording from threads and from a process that is killed, checking, bad input, the example.
 
-    tests/python/clio_test.py --clio build/bin/clio --library build/src/libclio.so.0 [CLASS...]
+    tests/python/clio_test.py --clio build/bin/clio [CLASS...]
 """
 
 import argparse
@@ -267,34 +267,15 @@ class KilledTest(ClioTest):
 
 
 class JudgingTest(ClioTest):
-    """By the library and by the program."""
-
-    def setUp(self):
-        super().setUp()
-        self.ways = {}
-        for way in ["program"] + ["library"] * bool(OPTIONS.library):
-            place = self.folder / way / "lib" / "python3" / "dist-packages"  # as installed
-            place.mkdir(parents=True)
-            shutil.copy(ROOT / "python" / "clio.py", place)
-            self.ways[way] = module(place / "clio.py")
-        if OPTIONS.library:
-            (self.folder / "library" / "lib" / "libclio.so.0").symlink_to(OPTIONS.library)
-            self.ways["library"]._judged_by_program = None
-        self.ways["program"]._library = lambda: None  # there may be one in the system
-
     def answers(self, history, *models, **options):
-        """What all ways answer, which is the same."""
-        answers = []
-        for way, clio in self.ways.items():
-            try:
-                verdicts = clio.check(history, *models, **options)
-                answers.append([(each.model, each.answer, each.explanation, each.operations, each.warnings) for each in verdicts.values()])
-            except clio.Error as error:
-                answers.append(str(error))
-        self.assertTrue(all(answer == answers[0] for answer in answers), answers)
-        return answers[0]
+        """Returns the fields of each verdict, or the error message."""
+        try:
+            verdicts = clio.check(history, *models, **options)
+        except clio.Error as error:
+            return str(error)
+        return [(each.model, each.answer, each.explanation, each.operations, each.warnings) for each in verdicts.values()]
 
-    def test_all_ways_give_the_same_answers(self):
+    def test_only_a_violation_has_operations(self):
         histories = sorted((ROOT / "histories" / "lecture").glob("*.history")) + sorted((ROOT / "histories" / "classics").glob("txn_*.history"))[:10]
         self.assertGreater(len(histories), 10)
         seen = set()
@@ -322,9 +303,8 @@ class JudgingTest(ClioTest):
         recorder = self.recorder()
         recorder.ok(recorder.invoke(0, "write", "x", 1))
         recorder.ok(recorder.invoke(1, "read", "x"), None, node="n2")
-        for clio in self.ways.values():
-            (write, read) = clio.check(recorder.path, "linearizable").operations
-            self.assertEqual((write["op"], write["value"], read["op"], read["value"], read["node"]), ("write", 1, "read", None, "n2"))
+        (write, read) = clio.check(recorder.path, "linearizable").operations
+        self.assertEqual((write["op"], write["value"], read["op"], read["value"], read["node"]), ("write", 1, "read", None, "n2"))
 
     def test_a_value_may_look_like_the_end_of_an_operation(self):
         history = [{**operation, "value": "},{"} for operation in STALE]
@@ -349,42 +329,39 @@ class JudgingTest(ClioTest):
             self.assertEqual((answer, operations), ("violated", [{"id": 0}, {"id": 1}]))
 
     def test_one_model_or_several_or_all(self):
-        for clio in self.ways.values():
-            verdict = clio.check(STALE, "linearizable")
-            self.assertFalse(verdict)
-            self.assertIn("found no value", verdict.explanation)
-            self.assertIn(verdict.explanation, str(verdict))
-            self.assertIn(verdict.explanation, repr(verdict))
-            self.assertTrue(clio.check(STALE, "sequential"))
-            both = clio.check(STALE, ["sequential", "linearizable"])
-            self.assertEqual((list(both), bool(both), both.answer, both.strongest), (["sequential", "linearizable"], False, "violated", ["sequential"]))
-            self.assertEqual(both.explanation, str(both["linearizable"]))
-            self.assertTrue(clio.check(STALE, ["sequential", "causal"]))
-            self.assertGreater(len(clio.check(STALE)), 5)
+        verdict = clio.check(STALE, "linearizable")
+        self.assertFalse(verdict)
+        self.assertIn("found no value", verdict.explanation)
+        self.assertIn(verdict.explanation, str(verdict))
+        self.assertIn(verdict.explanation, repr(verdict))
+        self.assertTrue(clio.check(STALE, "sequential"))
+        both = clio.check(STALE, ["sequential", "linearizable"])
+        self.assertEqual((list(both), bool(both), both.answer, both.strongest), (["sequential", "linearizable"], False, "violated", ["sequential"]))
+        self.assertEqual(both.explanation, str(both["linearizable"]))
+        self.assertTrue(clio.check(STALE, ["sequential", "causal"]))
+        self.assertGreater(len(clio.check(STALE)), 5)
 
     def test_a_history_that_could_not_have_failed_is_not_true(self):
         refused = [{"process": 0, "op": "write", "key": "x", "value": i, "status": "fail", "call": 4 * i, "return": 4 * i + 1}
                    for i in range(20)]
-        for clio in self.ways.values():
-            verdict = clio.check(refused, "linearizable")
-            self.assertEqual((bool(verdict), verdict.answer), (False, "unknown"))
-            self.assertFalse(clio.check(refused))
+        verdict = clio.check(refused, "linearizable")
+        self.assertEqual((bool(verdict), verdict.answer), (False, "unknown"))
+        self.assertFalse(clio.check(refused))
 
     def test_a_violation_has_its_cause_and_the_blamed_operation(self):
         history = [{"annotation": "crash of n1", "begin": 7, "end": 8}, {**STALE[0], "node": "n0", "version": 1}, {**STALE[1], "node": "n1", "version": 0},
                    {**STALE[1], "value": 1, "call": 10, "return": 11, "node": "n1", "version": 1}]
-        for clio in self.ways.values():
-            verdict = clio.check(history, "linearizable")
-            self.assertRegex(verdict.cause, "^n1 lagged: it caught up with the write of 1 only after the read")
-            self.assertEqual(verdict.meanwhile, ["crash of n1, during the read"])
-            self.assertEqual((verdict.blamed["op"], [each["id"] for each in verdict.shown]), ("read", [0, 1]))
-            holds = clio.check(history, "sequential")
-            self.assertEqual((holds.cause, holds.meanwhile, holds.remarks, holds.proof, holds.blamed, holds.shown), ("", [], [], "", None, []))
+        verdict = clio.check(history, "linearizable")
+        self.assertRegex(verdict.cause, "^n1 lagged: it caught up with the write of 1 only after the read")
+        self.assertEqual(verdict.meanwhile, ["crash of n1, during the read"])
+        self.assertEqual((verdict.blamed["op"], [each["id"] for each in verdict.shown]), ("read", [0, 1]))
+        holds = clio.check(history, "sequential")
+        self.assertEqual((holds.cause, holds.meanwhile, holds.remarks, holds.proof, holds.blamed, holds.shown), ("", [], [], "", None, []))
 
     def test_a_table_with_names_of_its_own(self):
         table = "who,did,item,amount\nann,save,x,1\nbob,fetch,x,2\n"
         columns = {"process": "who", "op": "did", "key": "item", "value": "amount", "write": "save", "read": "fetch"}
-        self.assertEqual(self.ways["program"].check(table, "sequential", columns=columns).answer, "violated")
+        self.assertEqual(clio.check(table, "sequential", columns=columns).answer, "violated")
 
     def test_objects_that_users_write(self):
         lease = ROOT / "docs" / "examples" / "lease.lua"
@@ -482,15 +459,14 @@ class JudgingTest(ClioTest):
             print("ready", flush=True)
             clio.check([{"object": "counter"}, *adds, read], "linearizable", timeout=120)
         """
-        for way, clio in self.ways.items():
-            search = subprocess.Popen([sys.executable, "-B", "-c", judge, pathlib.Path(clio.__file__).parent], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
-            self.assertEqual(search.stdout.readline(), b"ready\n")
-            time.sleep(0.5)
-            began = time.monotonic()
-            search.send_signal(signal.SIGINT)
-            self.assertEqual(search.wait(), -signal.SIGINT, way)
-            self.assertLess(time.monotonic() - began, 60, way)
-            search.stdout.close()
+        search = subprocess.Popen([sys.executable, "-B", "-c", judge, pathlib.Path(clio.__file__).parent], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+        self.assertEqual(search.stdout.readline(), b"ready\n")
+        time.sleep(0.5)
+        began = time.monotonic()
+        search.send_signal(signal.SIGINT)
+        self.assertEqual(search.wait(), -signal.SIGINT)
+        self.assertLess(time.monotonic() - began, 60)
+        search.stdout.close()
 
     def test_bad_input_raises_the_message(self):
         (self.folder / "bad.jsonl").write_text('{}\n{"process":0,"op":"wrote","key":"x"}\n')
@@ -510,23 +486,29 @@ class JudgingTest(ClioTest):
             ("the limit 0 is not greater than 0", STALE, None, {"timeout": 0}),
             ("the limit -1 is not greater than 0", STALE, None, {"memory": -1}),
         ]:
-            for way, clio in self.ways.items():
-                with self.subTest(way=way, message=message), self.assertRaises(clio.Error) as raised:
-                    clio.check(history, models, **options)
-                self.assertEqual(str(raised.exception)[:len(message)], message)
+            with self.subTest(message=message), self.assertRaises(clio.Error) as raised:
+                clio.check(history, models, **options)
+            self.assertEqual(str(raised.exception)[:len(message)], message)
 
-    def test_without_the_library_and_the_program_it_says_what_is_missing(self):
-        with mock.patch.dict(os.environ, CLIO="", PATH="/nowhere"), self.assertRaisesRegex(self.ways["program"].Error, "neither the library libclio.so.0 nor the program clio"):
-            self.ways["program"].check(STALE, "linearizable")
+    def test_an_installed_module_finds_its_program_or_says_that_it_is_missing(self) -> None:
+        place = self.folder / "lib" / "python3" / "dist-packages"
+        place.mkdir(parents=True)
+        installed = module(shutil.copy(ROOT / "python" / "clio.py", place))
+        self.addCleanup(installed._stop_idle_workers)
+        with mock.patch.dict(os.environ, CLIO="", PATH="/nowhere"):
+            with self.assertRaisesRegex(installed.Error, "the program clio was not found"):
+                installed.check(STALE, "linearizable")
+            (self.folder / "bin").mkdir()
+            (self.folder / "bin" / "clio").symlink_to(os.path.abspath(OPTIONS.clio))
+            self.assertEqual(installed.check(STALE, "linearizable").answer, "violated")
 
 
 class WorkerTest(ClioTest):
-    """The process that serves the checks if there is no library."""
+    """The process that serves the checks."""
 
     def setUp(self):
         super().setUp()
         self.clio = module()
-        self.clio._library = lambda: None
         self.addCleanup(self.clio._stop_idle_workers)
 
     def check_both_answers(self):
@@ -624,6 +606,5 @@ class ExampleTest(ClioTest):
 if __name__ == "__main__":
     parser = argparse.ArgumentParser()
     parser.add_argument("--clio", required=True)
-    parser.add_argument("--library")
     _, rest = parser.parse_known_args(namespace=OPTIONS)
     unittest.main(argv=[sys.argv[0], *rest])

@@ -114,13 +114,8 @@ class WheelTest(InstalledTest):
 
     def test_the_module_prefers_its_own_program_to_all_but_CLIO(self):
         other = self.home.write("clio", "#!/bin/sh\necho another version >&2\n")
-        shutil.copy(OPTIONS.build / "src" / "libclio.so.0", self.home.path)
-        (self.home.path / "libclio.so.0").chmod(0o755)
-        others = {"PATH": self.home.path, "LD_LIBRARY_PATH": self.home.path}
-        said = self.home.run(self.python, "-c", EXAMPLE + "print(open('/proc/self/maps').read())", **others)
-        self.assertRegex(said, "^violated\n")
-        self.assertNotIn("libclio", said)
-        said = self.home.run(self.python, "-c", "import clio; clio.check('history.rec')", status=1, CLIO=other, **others)
+        self.assertRegex(self.home.run(self.python, "-c", EXAMPLE, PATH=self.home.path), "^violated\n")
+        said = self.home.run(self.python, "-c", "import clio; clio.check('history.rec')", status=1, CLIO=other, PATH=self.home.path)
         self.assertIn("clio.Error: another version", said)
 
     def test_the_program_finds_the_systems_programs_without_PATH(self):
