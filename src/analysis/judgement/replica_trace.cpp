@@ -13,7 +13,6 @@
 #include <utility>
 
 #include "base/files/input_text.hpp"
-#include "src/analysis/judgement/trace_event.hpp"
 
 namespace clio {
 namespace {
@@ -27,22 +26,22 @@ class ReplicaReplay {
   }
 
   /// Returns false if the event contradicts the history.
-  [[nodiscard]] bool take(const TraceEvent& event) {
+  [[nodiscard]] bool take(const TraceLine& event) {
     if (event.at > took_over_at_) finish_takeover();
     const Token token{event.session.value_or(0), event.request.value_or(0)};
-    if (event.what == "invoked" || event.what == "completed") return take_client_event(event, token);
+    if (event.what == TraceKind::invoked || event.what == TraceKind::completed) return take_client_event(event, token);
     if (!event.node) return true;
     const std::uint64_t node = *event.node;
-    if (event.what == "asked") first_asked_.try_emplace({token, node}, event.at);
-    if (event.what == "answered") take_answer(event, token);
-    if (event.what == "applied") event.of ? install(node, *event.of, event) : apply(node, token, event);
-    if (event.what == "view") replicas_[node].has_view = true;
-    if (event.what == "stopped") {
+    if (event.what == TraceKind::asked) first_asked_.try_emplace({token, node}, event.at);
+    if (event.what == TraceKind::answered) take_answer(event, token);
+    if (event.what == TraceKind::applied) event.of ? install(node, *event.of, event) : apply(node, token, event);
+    if (event.what == TraceKind::view) replicas_[node].has_view = true;
+    if (event.what == TraceKind::stopped) {
       events_.crashes.emplace_back(node, event.at);
       replicas_[node].crashed_at = event.at;
     }
-    if (event.what == "stopped" || event.what == "steps-down") replicas_[node].leads = false;
-    if (event.what == "leads") lead(node, event);
+    if (event.what == TraceKind::stopped || event.what == TraceKind::steps_down) replicas_[node].leads = false;
+    if (event.what == TraceKind::leads) lead(node, event);
     return true;
   }
 
@@ -86,16 +85,16 @@ class ReplicaReplay {
     return found == by_token_.end() ? kNoOp : found->second;
   }
 
-  bool take_client_event(const TraceEvent& event, Token token) {
+  bool take_client_event(const TraceLine& event, Token token) {
     const auto found = event.operation ? by_id_.find(*event.operation) : by_id_.end();
     if (found == by_id_.end()) return true;  // the history may be a slice
     const OpId op = found->second;
-    if (event.what == "completed") return history_.status(op) == Status::unknown || history_.response(op) == event.at;
+    if (event.what == TraceKind::completed) return history_.status(op) == Status::unknown || history_.response(op) == event.at;
     if (by_token_.emplace(token, op).second) ++invoked_;
     return history_.call(op) == event.at;
   }
 
-  void lead(std::uint64_t node, const TraceEvent& event) {
+  void lead(std::uint64_t node, const TraceLine& event) {
     if (!replicas_[node].has_view) logs_ = Logs::unknown;  // Multi-Paxos does not trace its snapshots
     replicas_[node].leads = true;
     if (event.version < view_) return;
@@ -106,7 +105,7 @@ class ReplicaReplay {
     events_.last_takeover = took_over_at_ = event.at;
   }
 
-  void take_answer(const TraceEvent& event, Token token) {
+  void take_answer(const TraceLine& event, Token token) {
     const OpId op = operation_of(token);
     if (op == kNoOp || history_.node(op) == kNoNode || event.at > history_.response(op)) return;
     const Value value = history_.value_at(history_.value(op));
@@ -117,7 +116,7 @@ class ReplicaReplay {
       events_.services[index(op)] = {*event.node, asked != first_asked_.end() ? asked->second : history_.call(op), event.at};
   }
 
-  void apply(std::uint64_t node, Token token, const TraceEvent& event) {
+  void apply(std::uint64_t node, Token token, const TraceLine& event) {
     const Entry entry{event.version.value_or(0), token};
     const std::uint64_t key = event.key.value_or(0);
     if (token.second == 0) return apply_value(node, key, entry.version, event.at);
@@ -158,7 +157,7 @@ class ReplicaReplay {
     return log.size() == primary_log_.size() + 1 && (primary_log_.empty() || log[log.size() - 2] == primary_log_.back());
   }
 
-  void install(std::uint64_t node, std::uint64_t sender, const TraceEvent& event) {
+  void install(std::uint64_t node, std::uint64_t sender, const TraceLine& event) {
     const Log& source = replicas_[sender].log;
     std::size_t length = node == sender ? 0 : source.size();
     while (length > 0 && source[length - 1].version > event.version) --length;
@@ -233,8 +232,9 @@ class ReplicaReplay {
   std::map<OpId, ReplicaEvents::Loss> losses_;
 };
 
-bool is_about_messages(std::string_view what) {
-  return what == "sent" || what == "delivered" || what == "dropped" || what == "acknowledged" || what == "committed" || what == "logged";
+bool is_about_messages(TraceKind what) {
+  using enum TraceKind;
+  return what == sent || what == delivered || what == dropped || what == acknowledged || what == committed || what == logged;
 }
 
 }  // namespace
@@ -245,12 +245,18 @@ std::shared_ptr<const ReplicaEvents> replica_events_in(std::string_view trace, c
   while (!trace.empty()) {
     const std::string_view line = trace.substr(0, trace.find('\n'));
     trace.remove_prefix(std::min(line.size() + 1, trace.size()));
-    const std::optional<TraceEventHead> head = trace_event_head(line);
+    const std::optional<TraceLineHead> head = trace_line_head(line);
     if (head ? is_about_messages(head->what) : line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
-    TraceEvent event;
-    if (!parse_trace_event(line, event).empty() || !replay.take(event)) return nullptr;
+    TraceLine event;
+    if (!parse_trace_line(line, event).empty() || !replay.take(event)) return nullptr;
   }
   return replay.finish();
+}
+
+std::shared_ptr<const ReplicaEvents> replica_events_in(std::span<const TraceLine> trace, const History& history) {
+  if (!history.timed() || history.node_count() == 0) return nullptr;
+  ReplicaReplay replay(history);
+  return std::ranges::all_of(trace, [&](const TraceLine& event) { return replay.take(event); }) ? replay.finish() : nullptr;
 }
 
 std::shared_ptr<const ReplicaEvents> replica_events_in_file(const std::string& path, const History& history) {

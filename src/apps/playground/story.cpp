@@ -181,17 +181,8 @@ std::string StoreStory::sentence(std::size_t number) const {
       return fault_sentence(fault_of(*event, timeline_.run, config_.naming()), event->what == EventKind::fault, config_);
     case EventKind::started: return node + " restarts";
     case EventKind::stopped: return node + " crashes";
-    case EventKind::sent:
-    case EventKind::answered:
-    case EventKind::noted:
-    case EventKind::named:
-    case EventKind::power_failed:
-    case EventKind::damaged:
-    case EventKind::state:
-    case EventKind::found:
-    case EventKind::logged: break;
+    default: return {};
   }
-  return {};
 }
 
 void StoreStory::replay(std::size_t number, Scene& scene) const {

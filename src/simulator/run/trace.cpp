@@ -47,45 +47,6 @@ class TraceMembers {
 
 }  // namespace
 
-std::string_view name_of(Note::What what) {
-  switch (what) {
-    case Note::What::applied: return "applied";
-    case Note::What::acknowledged: return "acknowledged";
-    case Note::What::committed: return "committed";
-    case Note::What::view: return "view";
-    case Note::What::leads: return "leads";
-    case Note::What::steps_down: return "steps-down";
-    case Note::What::invalidated: return "invalidated";
-    case Note::What::waits: return "waits";
-    case Note::What::rejected: return "rejected";
-  }
-  return "";
-}
-
-std::string_view name_of(TraceEvent::What what) {
-  switch (what) {
-    case TraceEvent::What::sent: return "sent";
-    case TraceEvent::What::delivered: return "delivered";
-    case TraceEvent::What::dropped: return "dropped";
-    case TraceEvent::What::asked: return "asked";
-    case TraceEvent::What::answered: return "answered";
-    case TraceEvent::What::invoked: return "invoked";
-    case TraceEvent::What::completed: return "completed";
-    case TraceEvent::What::noted: return "noted";
-    case TraceEvent::What::fault: return "fault";
-    case TraceEvent::What::healed: return "healed";
-    case TraceEvent::What::started: return "started";
-    case TraceEvent::What::stopped: return "stopped";
-    case TraceEvent::What::logged: return "logged";
-    case TraceEvent::What::named: return "named";
-    case TraceEvent::What::power_failed: return "power-failed";
-    case TraceEvent::What::damaged: return "damaged";
-    case TraceEvent::What::state: return "state";
-    case TraceEvent::What::found: return "found";
-  }
-  return "";
-}
-
 // JSON libraries write \n for \u000a. A replay compares a stored trace byte for byte, so the spelling must not change.
 std::string json_string(std::string_view text) {
   std::string out = "\"";
@@ -150,14 +111,7 @@ std::string json_of(const TraceEvent& event) {
       if (event.operation != 0) members.number("id", event.operation);
       if (!event.because.empty()) members.string("because", event.because);
       break;
-    case Event::power_failed:
-    case Event::damaged:
-    case Event::state:
-    case Event::found:
-    case Event::started:
-    case Event::stopped:
-    case Event::logged:
-    case Event::named:
+    default:
       members.node("node", event.node);
       if (event.what == Event::logged || !event.text.empty()) members.string("text", event.text);
       break;

@@ -6,22 +6,13 @@
 #include <vector>
 
 #include "src/simulator/scenario/ids.hpp"
+#include "src/support/text/trace_kind.hpp"
 
 namespace clio::run {
 
 /// Something that a protocol of the included store wants in the trace; nothing depends on it.
 struct Note {
-  enum class What : std::uint8_t {
-    applied,       ///< a write became part of this node's state
-    acknowledged,  ///< the node told another that it holds a write
-    committed,     ///< as many hold a write as the protocol asks for
-    view,          ///< a view was installed here (number in version, primary in node)
-    leads,         ///< the node takes itself for primary or leader (its view or ballot in version)
-    steps_down,
-    invalidated,   ///< a cached key became unusable
-    waits,         ///< nothing can go on before something else happens (what in text)
-    rejected       ///< a message was refused (why in text)
-  };
+  using What = TraceKind;
   What what = What::applied;
   Token token;       ///< of a write: who wrote
   Key key = 0;
@@ -31,31 +22,9 @@ struct Note {
   std::string text;
 };
 
-[[nodiscard]] std::string_view name_of(Note::What what);
-
 /// What happened in a run, in order: enough to say why a client was answered what it was.
 struct TraceEvent {
-  enum class What : std::uint8_t {
-    sent,       ///< node -> peer: message `message` of that link, `text`
-    delivered,  ///< at node, from peer
-    dropped,    ///< node -> peer: lost (text: by chance, cut, or the receiver was down)
-    asked,      ///< session -> node: an attempt of `request`
-    answered,   ///< node -> session: its answer, `text`
-    invoked,    ///< session: operation `operation` begins
-    completed,  ///< session: it ends (text: its status)
-    noted,      ///< node: `note`
-    fault,      ///< a fault begins (text)
-    healed,     ///< it ends (text)
-    started,    ///< node: runs, from what is durable; the first of a node with a role has its name (text)
-    stopped,    ///< node: crashed
-    logged,     ///< node: a line of its output (text); only of other people's programs
-    named,      ///< node: its name (text); only of Maelstrom's nodes and services
-    // The rest is only of other people's servers.
-    power_failed,  ///< node: `text` is what its disk has lost, if anything
-    damaged,       ///< node: `text` is the part of a file that was hit
-    state,         ///< node: `kind` is "member" or "version", and `text` its new value
-    found          ///< the run has failed: `kind` is the grade, and `text` the finding
-  };
+  using What = TraceKind;
   Time at = 0;
   What what = What::noted;
   Node node = kNobody, peer = kNobody;
@@ -79,7 +48,6 @@ struct TraceEvent {
   bool is_ok = false;                  ///< of answered, in the included store
 };
 
-[[nodiscard]] std::string_view name_of(TraceEvent::What what);
 /// One event as a JSON object without a line end (docs/formats/trace.md).
 [[nodiscard]] std::string json_of(const TraceEvent& event);
 /// A whole trace, one event a line.

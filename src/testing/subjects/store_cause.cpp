@@ -34,6 +34,21 @@ using What = TraceEvent::What;
 
 std::string at(Time time) { return "t=" + std::to_string(time); }
 
+/// Returns the events that replica_events_in() needs, with the fields that json_of() gives them.
+std::vector<TraceLine> replica_lines(const std::vector<TraceEvent>& trace) {
+  const auto number_of = [](Node node) { return node == kNobody ? std::nullopt : std::optional<std::uint64_t>(index(node)); };
+  std::vector<TraceLine> lines;
+  for (const TraceEvent& event : trace) {
+    if (event.what == What::sent || event.what == What::delivered || event.what == What::dropped) continue;
+    const Note& note = event.note;
+    const bool is_note = event.what == What::noted;
+    const Token token = is_note ? note.token : event.token;
+    lines.push_back({.at = event.at, .what = is_note ? note.what : event.what, .node = number_of(event.node), .of = number_of(note.node), .operation = event.operation,
+                     .session = index(token.session), .request = token.request, .key = note.key, .version = note.version, .text = event.text});
+  }
+  return lines;
+}
+
 /// An operation of the run with its events.
 struct Traced {
   std::size_t id = 0;
@@ -86,7 +101,7 @@ class CauseSearch {
 
   /// The acknowledged write and the operation that was answered without it.
   void pick() {
-    const std::shared_ptr<const ReplicaEvents> events = replica_events_in(json_lines(run_.trace), history_);
+    const std::shared_ptr<const ReplicaEvents> events = replica_events_in(replica_lines(run_.trace), history_);
     Counterexample traced = counterexample_;
     const Diagnosis diagnosis = add_cause(history_, model_, traced, events.get());
     cause_.code = traced.cause_code;

@@ -24,7 +24,7 @@
 #include "base/json/json_cursor.hpp"
 #include "checker/support/characters.hpp"
 #include "checker/support/number_text.hpp"
-#include "src/analysis/judgement/trace_event.hpp"
+#include "src/analysis/judgement/trace_line.hpp"
 #include "src/analysis/report/html/arrivals.hpp"
 #include "src/analysis/report/html/heartbeats.hpp"
 #include "src/analysis/report/html/trace_invocations.hpp"
@@ -56,21 +56,21 @@ class Reader {
 
   /// The first pass. Empty, or what is wrong with the line.
   std::string_view survey(std::size_t number, std::string_view line) {
-    const std::optional<TraceEventHead> head = trace_event_head(line);
+    const std::optional<TraceLineHead> head = trace_line_head(line);
     if (head) trace_.until = std::max(trace_.until, head->at);
-    if (head && head->what != "named" && head->what != "started" && head->what != "invoked" && head->what != "found") return selection_.count(number, *head, line), "";
-    TraceEvent event;
-    if (const std::string_view wrong = parse_trace_event(line, event); !wrong.empty()) return wrong;
+    if (head && head->what != TraceKind::named && head->what != TraceKind::started && head->what != TraceKind::invoked && head->what != TraceKind::found) return selection_.count(number, *head, line), "";
+    TraceLine event;
+    if (const std::string_view wrong = parse_trace_line(line, event); !wrong.empty()) return wrong;
     trace_.until = std::max(trace_.until, event.at);
-    if (event.what == "found") found_.push_back(event.at);
-    const bool has_name = event.what == "named" || (event.what == "started" && !event.text.empty());
+    if (event.what == TraceKind::found) found_.push_back(event.at);
+    const bool has_name = event.what == TraceKind::named || (event.what == TraceKind::started && !event.text.empty());
     if (has_name && event.node) names_[*event.node] = cut_to(event.text, Trace::kTextMax);
-    if (event.what == "named") {
+    if (event.what == TraceKind::named) {
       trace_.named = trace_.named || event.node;
       return {};
     }
     selection_.count(number, {event.at, event.what}, line);
-    if (event.what == "invoked" && event.operation && event.session && event.request) invoked_.push_back({event.at, *event.operation, {*event.session, *event.request}});
+    if (event.what == TraceKind::invoked && event.operation && event.session && event.request) invoked_.push_back({event.at, *event.operation, {*event.session, *event.request}});
     return {};
   }
 
@@ -85,11 +85,11 @@ class Reader {
 
   /// The second pass.
   std::string_view read(std::size_t number, std::string_view line) {
-    const std::optional<TraceEventHead> head = trace_event_head(line);
-    const bool is_marked = head && head->what == "logged" && line.ends_with(":true}");
+    const std::optional<TraceLineHead> head = trace_line_head(line);
+    const bool is_marked = head && head->what == TraceKind::logged && line.ends_with(":true}");
     if (head && !is_marked && !wanted(number, head->what)) return {};
-    TraceEvent event;
-    if (const std::string_view wrong = parse_trace_event(line, event); !wrong.empty()) return wrong;
+    TraceLine event;
+    if (const std::string_view wrong = parse_trace_line(line, event); !wrong.empty()) return wrong;
     line_ = number;
     if (head || wanted(number, event.what)) take(event, in_history(event.at));
     return {};
@@ -111,7 +111,7 @@ class Reader {
 
  private:
   static constexpr std::uint64_t kNodesMax = 1000;
-  static constexpr Time kTimeMax = TraceEvent::kTimeMax;
+  static constexpr Time kTimeMax = TraceLine::kTimeMax;
 
   struct Invoked {
     Time at;
@@ -126,10 +126,10 @@ class Reader {
   }
 
   /// A message that is kept keeps its fate, however much later that is.
-  [[nodiscard]] bool wanted(std::size_t number, std::string_view what) const {
-    if (what == "delivered" || what == "dropped") return under_way_ > 0 || selection_.keeps(number, Trace::Part::events);
-    if (what == "named" || what == "invoked") return false;
-    return selection_.keeps(number, what == "logged" ? Trace::Part::logs : Trace::Part::events) || TraceSelection::always_kept(what);
+  [[nodiscard]] bool wanted(std::size_t number, TraceKind what) const {
+    if (what == TraceKind::delivered || what == TraceKind::dropped) return under_way_ > 0 || selection_.keeps(number, Trace::Part::events);
+    if (what == TraceKind::named || what == TraceKind::invoked) return false;
+    return selection_.keeps(number, what == TraceKind::logged ? Trace::Part::logs : Trace::Part::events) || TraceSelection::always_kept(what);
   }
 
   [[nodiscard]] Time in_history(Time at) const {
@@ -189,7 +189,7 @@ class Reader {
     used_[place] = true;
     return place;
   }
-  std::int64_t operation(const TraceEvent& event) const {
+  std::int64_t operation(const TraceLine& event) const {
     const auto found = event.session && event.request ? operations_.find({*event.session, *event.request}) : operations_.end();
     return found == operations_.end() ? Trace::kNone : static_cast<std::int64_t>(found->second);
   }
@@ -198,16 +198,16 @@ class Reader {
     if (fresh) trace_.texts.push_back(found->first);
     return found->second;
   }
-  std::uint32_t body(const TraceEvent& event) {
+  std::uint32_t body(const TraceLine& event) {
     if ((event.body.empty() && event.hex.empty()) || !selection_.keeps(line_, Trace::Part::bodies)) return 0;
     trace_.bodies.push_back(cut_to(event.hex.empty() ? text_of_body(event.body) : event.hex, Trace::kBodyMax));
     return static_cast<std::uint32_t>(trace_.bodies.size() - 1);
   }
 
-  void take(const TraceEvent& event, Time at) {
-    const std::string_view what = event.what;
-    if (what == "sent" || what == "delivered" || what == "dropped") return message(event, at);
-    if (what == "fault") {
+  void take(const TraceLine& event, Time at) {
+    const TraceKind what = event.what;
+    if (what == TraceKind::sent || what == TraceKind::delivered || what == TraceKind::dropped) return message(event, at);
+    if (what == TraceKind::fault) {
       open_faults_.push_back(trace_.faults.size());
       trace_.faults.push_back({.from = at, .text = intern(event.text), .kind = intern(event.kind), .round = event.round.value_or(0), .line = line_,
                                .label = intern(event.label.empty() ? migrations::label_of_fault(event.text) : event.label), .because = intern(event.because), .id = event.id.value_or(0)});
@@ -216,48 +216,48 @@ class Reader {
       }
       return;
     }
-    if (what == "healed") return heal(event, at);
-    trace_.of_servers = trace_.of_servers || what == "logged" || what == "found" || !event.nodes.empty();
-    if (what == "found") return finding(event, at);
+    if (what == TraceKind::healed) return heal(event, at);
+    trace_.of_servers = trace_.of_servers || what == TraceKind::logged || what == TraceKind::found || !event.nodes.empty();
+    if (what == TraceKind::found) return finding(event, at);
     for (const std::uint64_t number : event.nodes) {
-      if (const auto asked = node(number)) trace_.notes.push_back({.node = *asked, .at = at, .what = intern(what), .operation = operation(event), .line = line_});
+      if (const auto asked = node(number)) trace_.notes.push_back({.node = *asked, .at = at, .what = intern(event.name), .operation = operation(event), .line = line_});
     }
     const auto where = node(event.node);
     if (!where) return;
     if (event.answered) return trace_.replies.push_back({operation(event), *where, in_history(static_cast<Time>(*event.answered))});
-    if (what == "asked" || what == "answered") {
-      trace_.exchanges.push_back({.operation = operation(event), .node = *where, .at = at, .answer = what == "answered", .text = intern(event.text),
+    if (what == TraceKind::asked || what == TraceKind::answered) {
+      trace_.exchanges.push_back({.operation = operation(event), .node = *where, .at = at, .answer = what == TraceKind::answered, .text = intern(event.text),
                                   .body = body(event), .line = line_, .session = event.session.value_or(0), .request = event.request.value_or(0)});
       return;
     }
-    trace_.notes.push_back({.node = *where, .at = at, .what = intern(what == "state" ? event.kind : what), .operation = about(event), .text = intern(detail(event), Trace::kLineMax), .line = line_,
-                            .leads = what == "view" && event.of ? std::int64_t{event.of == event.node} : event.leads ? 1 : event.steps_down ? 0 : Trace::kNone, .is_quoted = event.quoted,
+    trace_.notes.push_back({.node = *where, .at = at, .what = intern(what == TraceKind::state ? event.kind : event.name), .operation = about(event), .text = intern(detail(event), Trace::kLineMax), .line = line_,
+                            .leads = what == TraceKind::view && event.of ? std::int64_t{event.of == event.node} : event.leads ? 1 : event.steps_down ? 0 : Trace::kNone, .is_quoted = event.quoted,
                             .label = intern(event.label)});
-    if (what == "power-failed" && !event.body.empty()) {
+    if (what == TraceKind::power_failed && !event.body.empty()) {
       trace_.notes.back().body = static_cast<std::uint32_t>(trace_.bodies.size());
       trace_.bodies.push_back(cut_to(event.body, Trace::kBodyMax));
     }
     if (event.quoted) quoted_.emplace_back(trace_.notes.back(), event.quoted_by);
   }
 
-  void finding(const TraceEvent& event, Time at) {
+  void finding(const TraceLine& event, Time at) {
     trace_.findings.push_back({at, event.kind, cut_to(event.text, Trace::kLineMax), cut_to(text_of_body(event.body), Trace::kLineMax), line_, event.label == "finally", event.reference});
     for (const auto& [note, ids] : quoted_) {
       if (event.id ? std::count(ids.begin(), ids.end(), *event.id) > 0 : migrations::finding_quotes(event.text, trace_.texts[note.text])) trace_.findings.back().quotes.push_back(note);
     }
   }
 
-  void message(const TraceEvent& event, Time at) {
+  void message(const TraceLine& event, Time at) {
     if (!event.from || !event.to || !event.number || *event.from >= kNodesMax || *event.to >= kNodesMax) return;
     const auto link_of = [&](std::uint64_t number) { return (number * kNodesMax + *event.from) * kNodesMax + *event.to; };
     const std::uint64_t link = link_of(*event.number);
-    if (event.what == "sent" && event.continues) {  // the message arrives with its last piece
+    if (event.what == TraceKind::sent && event.continues) {  // the message arrives with its last piece
       auto first = links_.extract(link_of(*event.continues));
       if (first) first.key() = link, links_.insert(std::move(first));
       return;
     }
-    const bool is_copy_from_start = event.what == "delivered" && !event.label.empty() && !links_.contains(link);
-    if (event.what == "sent" || is_copy_from_start) {
+    const bool is_copy_from_start = event.what == TraceKind::delivered && !event.label.empty() && !links_.contains(link);
+    if (event.what == TraceKind::sent || is_copy_from_start) {
       const std::string label = event.label.empty() ? migrations::label_of_message(event.text) : event.label;
       const bool is_traffic = !trace_.named && !label.empty();
       trace_.of_servers = trace_.of_servers || is_traffic || event.text == "connect";
@@ -273,7 +273,7 @@ class Reader {
     if (known == links_.end()) return;  // sent before the trace begins, or in a gap
     Trace::Message* row = &trace_.messages[known->second];
     if (row->arrived == kNever) --under_way_;
-    if (event.what == "dropped") {
+    if (event.what == TraceKind::dropped) {
       if (row->arrived != kNever) return;  // a copy of one that arrived
       row->lost = true, row->arrived = at, row->arrival_line = line_, row->because = intern(event.because);
       return;
@@ -288,7 +288,7 @@ class Reader {
     row->lost = false, row->because = 0, row->arrived = at, row->arrival_line = line_;
   }
 
-  void heal(const TraceEvent& event, Time at) {
+  void heal(const TraceLine& event, Time at) {
     const auto open_with = [&](auto Trace::Fault::*member, auto value) {
       return std::find_if(open_faults_.begin(), open_faults_.end(), [&](std::size_t fault) { return trace_.faults[fault].*member == value; });
     };
@@ -300,7 +300,7 @@ class Reader {
   }
 
   /// The operation whose write a note is about. A replica that is sent values is not told who wrote them: then the write of that value, where only one wrote it.
-  std::int64_t about(const TraceEvent& event) {
+  std::int64_t about(const TraceLine& event) {
     if (const std::int64_t known = operation(event); known != Trace::kNone) return known;
     if (!event.key) return Trace::kNone;
     std::int64_t value = 0;
@@ -321,12 +321,12 @@ class Reader {
     }
   }
 
-  static std::string detail(const TraceEvent& event) {
-    const std::string& what = event.what;
-    std::string words = event.what == "started" ? "" : event.text;
+  static std::string detail(const TraceLine& event) {
+    const TraceKind what = event.what;
+    std::string words = event.what == TraceKind::started ? "" : event.text;
     const auto add = [&](const std::string& more) { words += (words.empty() ? "" : ", ") + more; };
     if (event.key) add("k" + std::to_string(*event.key) + (event.value.empty() ? "" : "=" + std::string(event.value)));
-    if (event.version) add((what == "view" ? "view " : what == "leads" || what == "steps-down" ? "" : "version ") + std::to_string(*event.version));
+    if (event.version) add((what == TraceKind::view ? "view " : what == TraceKind::leads || what == TraceKind::steps_down ? "" : "version ") + std::to_string(*event.version));
     if (event.of) add("primary n" + std::to_string(*event.of));
     if (event.to) add("to n" + std::to_string(*event.to));
     return words;

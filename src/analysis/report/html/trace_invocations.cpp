@@ -9,7 +9,7 @@
 #include <optional>
 #include <utility>
 
-#include "src/analysis/judgement/trace_event.hpp"
+#include "src/analysis/judgement/trace_line.hpp"
 
 namespace clio {
 namespace {
@@ -36,7 +36,7 @@ std::vector<OpId> operations_of_invocations(const std::vector<TracedInvocation>&
   const Time tolerance = 1000 * microsecond;  // in real time, the history and the trace read the clock one after the other
   std::vector<OpId> operations(invocations.size(), kNoOp);
   for (const OpId op : firsts) {
-    const Time call = std::clamp(history.call(op), -TraceEvent::kTimeMax, TraceEvent::kTimeMax) / microsecond * microsecond;
+    const Time call = std::clamp(history.call(op), -TraceLine::kTimeMax, TraceLine::kTimeMax) / microsecond * microsecond;
     const std::int64_t* process = history.process_name(history.process(op)).as_int();
     const auto distance = [&](std::size_t i) {
       const bool own = process != nullptr && static_cast<std::uint64_t>(*process) % workers == invocations[i].worker;

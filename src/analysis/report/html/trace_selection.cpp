@@ -11,12 +11,13 @@
 
 namespace clio {
 
-bool TraceSelection::always_kept(std::string_view what) {
-  return what == "fault" || what == "healed" || what == "started" || what == "stopped" || what == "view" || what == "leads" ||
-         what == "steps-down" || what == "power-failed" || what == "damaged" || what == "found" || what == "state";
+bool TraceSelection::always_kept(TraceKind what) {
+  using enum TraceKind;
+  return std::ranges::count(std::array{fault, healed, started, stopped, view, leads, steps_down, power_failed, damaged, found, state},
+                            what) > 0;
 }
 
-void TraceSelection::count(std::size_t number, const TraceEventHead& head, std::string_view line) {
+void TraceSelection::count(std::size_t number, const TraceLineHead& head, std::string_view line) {
   lines_ = number;
   const Time at = blocks_.empty() ? head.at : std::max(head.at, blocks_.back().until);
   blocks_.resize((number - 1) / kLines + 1, {.from = at, .until = at});
@@ -27,9 +28,9 @@ void TraceSelection::count(std::size_t number, const TraceEventHead& head, std::
     share.cost += static_cast<std::uint32_t>(cost);
     if (item) ++share.items;
   };
-  if (head.what == "logged") return add(Trace::Part::logs, std::min(line.size(), Trace::kLineMax), true);
-  const bool message = head.what == "sent" || head.what == "asked" || head.what == "answered";
-  if (!message && (head.what == "invoked" || head.what == "completed" || always_kept(head.what))) return;
+  if (head.what == TraceKind::logged) return add(Trace::Part::logs, std::min(line.size(), Trace::kLineMax), true);
+  const bool message = head.what == TraceKind::sent || head.what == TraceKind::asked || head.what == TraceKind::answered;
+  if (!message && (head.what == TraceKind::invoked || head.what == TraceKind::completed || always_kept(head.what))) return;
   add(Trace::Part::events, 1, message);
   if (const std::size_t body = message ? std::min(line.find("\"body\":"), line.find("\"hex\":")) : std::string_view::npos;
       body != std::string_view::npos) {

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "src/analysis/judgement/trace_event.hpp"
+#include "src/analysis/judgement/trace_line.hpp"
 #include "src/analysis/report/html/trace.hpp"
 
 namespace clio {
@@ -16,10 +16,10 @@ namespace clio {
 class TraceSelection {
  public:
   /// True if events of this kind are kept for the whole run: faults, crashes and leader changes.
-  [[nodiscard]] static bool always_kept(std::string_view what);
+  [[nodiscard]] static bool always_kept(TraceKind what);
 
   /// Records the size of the line with this line number. Precondition: line numbers increase from call to call.
-  void count(std::size_t number, const TraceEventHead& head, std::string_view line);
+  void count(std::size_t number, const TraceLineHead& head, std::string_view line);
   /// Chooses the lines to keep. `moments` are the important times in the trace, the most important first. If there are none, the beginning
   /// of the trace is kept.
   void choose(const std::vector<Time>& moments, const TraceBudget& budget);

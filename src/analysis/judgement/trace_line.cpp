@@ -1,5 +1,5 @@
 // Tested by tests/analysis/report/trace_test.cpp.
-#include "src/analysis/judgement/trace_event.hpp"
+#include "src/analysis/judgement/trace_line.hpp"
 
 #include <charconv>
 
@@ -10,30 +10,30 @@
 namespace clio {
 namespace {
 
-std::optional<std::uint64_t>* number_member(TraceEvent& event, std::string_view name) {
-  using Member = std::pair<std::string_view, std::optional<std::uint64_t> TraceEvent::*>;
-  static constexpr Member kMembers[] = {{"from", &TraceEvent::from},
-                                        {"to", &TraceEvent::to},
-                                        {"number", &TraceEvent::number},
-                                        {"node", &TraceEvent::node},
-                                        {"session", &TraceEvent::session},
-                                        {"request", &TraceEvent::request},
-                                        {"operation", &TraceEvent::operation},
-                                        {"key", &TraceEvent::key},
-                                        {"version", &TraceEvent::version},
-                                        {"of", &TraceEvent::of},
-                                        {"continues", &TraceEvent::continues},
-                                        {"round", &TraceEvent::round},
-                                        {"id", &TraceEvent::id},
-                                        {"answered", &TraceEvent::answered}};
+std::optional<std::uint64_t>* number_member(TraceLine& event, std::string_view name) {
+  using Member = std::pair<std::string_view, std::optional<std::uint64_t> TraceLine::*>;
+  static constexpr Member kMembers[] = {{"from", &TraceLine::from},
+                                        {"to", &TraceLine::to},
+                                        {"number", &TraceLine::number},
+                                        {"node", &TraceLine::node},
+                                        {"session", &TraceLine::session},
+                                        {"request", &TraceLine::request},
+                                        {"operation", &TraceLine::operation},
+                                        {"key", &TraceLine::key},
+                                        {"version", &TraceLine::version},
+                                        {"of", &TraceLine::of},
+                                        {"continues", &TraceLine::continues},
+                                        {"round", &TraceLine::round},
+                                        {"id", &TraceLine::id},
+                                        {"answered", &TraceLine::answered}};
   for (const Member& member : kMembers) {
     if (member.first == name) return &(event.*member.second);
   }
   return nullptr;
 }
 
-std::string* text_member(TraceEvent& event, std::string_view name) {
-  if (name == "event") return &event.what;
+std::string* text_member(TraceLine& event, std::string_view name) {
+  if (name == "event") return &event.name;
   if (name == "because") return &event.because;
   if (name == "kind") return &event.kind;
   if (name == "label") return &event.label;
@@ -53,7 +53,7 @@ std::vector<std::uint64_t> numbers_in_array(std::string_view json) {
 }
 
 /// False if the member is no JSON. `at` gets the text of the member of that name.
-bool take_event_member(std::string_view line, JsonCursor& cursor, TraceEvent& event, std::string_view& at) {
+bool take_event_member(std::string_view line, JsonCursor& cursor, TraceLine& event, std::string_view& at) {
   std::string_view name;
   if (const auto plain = cursor.plain_string())
     name = *plain;
@@ -92,7 +92,7 @@ bool take_event_member(std::string_view line, JsonCursor& cursor, TraceEvent& ev
 
 }  // namespace
 
-std::string_view parse_trace_event(std::string_view line, TraceEvent& event) {
+std::string_view parse_trace_line(std::string_view line, TraceLine& event) {
   constexpr std::string_view kNoObject = "expected a JSON object that describes one trace event";
   if (first_invalid_utf8(line)) return kNoObject;
   JsonCursor cursor(line);
@@ -103,21 +103,22 @@ std::string_view parse_trace_event(std::string_view line, TraceEvent& event) {
   }
   if (!cursor.at_end()) return kNoObject;
   Time time = 0;
-  if (!read_number_text(at, time) || time > TraceEvent::kTimeMax || time < -TraceEvent::kTimeMax)
+  if (!read_number_text(at, time) || time > TraceLine::kTimeMax || time < -TraceLine::kTimeMax)
     return "expected the field \"at\" with an integer between -2^61 and 2^61";
   event.at = time;
-  return event.what.empty() ? "expected the field \"event\" with a string" : "";
+  event.what = trace_kind_named(event.name);
+  return event.name.empty() ? "expected the field \"event\" with a string" : "";
 }
 
-std::optional<TraceEventHead> trace_event_head(std::string_view line) {
+std::optional<TraceLineHead> trace_line_head(std::string_view line) {
   constexpr std::string_view kAt = R"({"at":)", kEvent = R"(,"event":")";
   if (!line.starts_with(kAt)) return std::nullopt;
-  TraceEventHead head;
+  TraceLineHead head;
   const auto [end, error] = std::from_chars(line.data() + kAt.size(), line.data() + line.size(), head.at);
   line.remove_prefix(static_cast<std::size_t>(end - line.data()));
-  if (error != std::errc() || head.at < 0 || head.at > TraceEvent::kTimeMax || !line.starts_with(kEvent)) return std::nullopt;
+  if (error != std::errc() || head.at < 0 || head.at > TraceLine::kTimeMax || !line.starts_with(kEvent)) return std::nullopt;
   line.remove_prefix(kEvent.size());
-  head.what = line.substr(0, line.find('"'));
+  head.what = trace_kind_named(line.substr(0, line.find('"')));
   return head;
 }
 
