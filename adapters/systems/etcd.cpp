@@ -21,36 +21,12 @@
 #include <stdexcept>
 
 #include "adapters/systems/etcd_connection.hpp"
+#include "base/text/base64.hpp"
 
 namespace clio::systems::etcd {
 namespace {
 
 constexpr int kLoginMilliseconds = 5000;  // etcd hashes the password with bcrypt, for all sessions at once
-
-/// Keys and values travel in base 64 (RFC 4648, section 4).
-constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-
-std::string encoded(std::string_view bytes) {
-  std::string text;
-  for (std::size_t i = 0; i < bytes.size(); i += 3) {
-    std::uint32_t bits = 0;
-    for (std::size_t k = 0; k < 3; ++k) bits = bits << 8 | (i + k < bytes.size() ? static_cast<unsigned char>(bytes[i + k]) : 0u);
-    for (std::size_t k = 0; k < 4; ++k) text += i + k <= bytes.size() ? kDigits[bits >> (18 - 6 * k) & 63] : '=';
-  }
-  return text;
-}
-
-std::string decoded(std::string_view text) {
-  std::string bytes;
-  std::uint32_t bits = 0;
-  int count = 0;
-  for (const char digit : text.substr(0, text.find('='))) {
-    bits = bits << 6 | static_cast<std::uint32_t>(kDigits.find(digit) & 63);
-    count += 6;
-    if (count >= 8) bytes += static_cast<char>(bits >> (count -= 8) & 255);
-  }
-  return bytes;
-}
 
 /// JSON has 64-bit numbers of the gateway as strings.
 std::int64_t revision_of(const Json& reply) {
@@ -58,13 +34,13 @@ std::int64_t revision_of(const Json& reply) {
   return std::stoll(header.value("revision", std::string("0")));
 }
 
-Json range_of(const std::string& key, bool serializable) { return {{"key", encoded(key)}, {"serializable", serializable}}; }
-Json put_of(const std::string& key, const std::string& value) { return {{"key", encoded(key)}, {"value", encoded(value)}}; }
+Json range_of(const std::string& key, bool serializable) { return {{"key", base64_of(key)}, {"serializable", serializable}}; }
+Json put_of(const std::string& key, const std::string& value) { return {{"key", base64_of(key)}, {"value", base64_of(value)}}; }
 
 /// The range of a list's elements. '0' follows '/' in ASCII.
 Json elements_of(const std::string& key, bool serializable) {
   Json range = range_of(key + "/", serializable);
-  range.update({{"range_end", encoded(key + "0")}, {"sort_target", "CREATE"}, {"sort_order", "ASCEND"}});
+  range.update({{"range_end", base64_of(key + "0")}, {"sort_target", "CREATE"}, {"sort_order", "ASCEND"}});
   return range;
 }
 
@@ -139,8 +115,8 @@ class EtcdClient final : public Client {
       reply = post(member, "/v3/kv/put", put_of(key, request.text("value")));
     } else {
       const Json condition = request["expected"].is_null()
-                                 ? Json{{"key", encoded(key)}, {"target", "VERSION"}, {"version", "0"}}
-                                 : Json{{"key", encoded(key)}, {"target", "VALUE"}, {"value", encoded(request.text("expected"))}};
+                                 ? Json{{"key", base64_of(key)}, {"target", "VERSION"}, {"version", "0"}}
+                                 : Json{{"key", base64_of(key)}, {"target", "VALUE"}, {"value", base64_of(request.text("expected"))}};
       reply =
           post(member, "/v3/kv/txn",
                {{"compare", Json::array({condition})}, {"success", Json::array({{{"requestPut", put_of(key, request.text("value"))}}})}});
@@ -156,7 +132,7 @@ class EtcdClient final : public Client {
     if (op == "cas") return Answer::done("success", reply.json.value("succeeded", false));
     Json values = Json::array();
     for (const Json& found : reply.json.value("kvs", Json::array()))
-      values.push_back(value_of(decoded(found.value("value", std::string()))));
+      values.push_back(value_of(base64_decoded(found.value("value", std::string()))));
     if (lists) return Answer::done("value", std::move(values));
     return Answer::done("value", values.empty() ? Json() : values[0]);
   }

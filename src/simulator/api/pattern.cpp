@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/predicate.hpp>
-#include <boost/beast/core/detail/base64.hpp>
 #include <cctype>
 #include <charconv>
 #include <set>
 
+#include "base/text/base64.hpp"
 #include "src/simulator/api/request.hpp"
 #include "src/support/text/regex.hpp"
 
@@ -49,11 +49,7 @@ std::int64_t value_in(std::string_view digits) {
   return is_number && number > kValueBase && number <= kValueBase + kValueMax ? number - kValueBase : 0;
 }
 
-std::int64_t value_in_base64(std::string_view word) {
-  std::string digits(kValueDigits, '\0');
-  if (word.size() == kValue64Length) boost::beast::detail::base64::decode(digits.data(), word.data(), word.size());
-  return value_in(digits);
-}
+std::int64_t value_in_base64(std::string_view word) { return word.size() == kValue64Length ? value_in(base64_decoded(word)) : 0; }
 
 /// The last word of a name such as raft_term or modifiedIndex, in lower case.
 std::string last_word_of(const std::string& name) {

@@ -3,12 +3,12 @@
 
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
-#include <boost/beast/core/detail/base64.hpp>
 #include <cctype>
 #include <iomanip>
 #include <sstream>
 
 #include "base/json/shallow_json.hpp"
+#include "base/text/base64.hpp"
 #include "base/text/percent.hpp"
 #include "src/support/text/regex.hpp"
 #include "src/support/text/replace_all.hpp"
@@ -170,13 +170,6 @@ std::string name_of_node(const Api& api, const Target& target) {
   const bool is_name = host != "localhost" && !host.starts_with('[') && host.find_first_not_of("0123456789.") != std::string::npos;
   if (is_name) return host;
   return api.addresses.empty() ? "n" + std::to_string(target.node) : "";
-}
-
-std::string base64_of(std::string_view bytes) {
-  namespace base64 = boost::beast::detail::base64;
-  std::string text(base64::encoded_size(bytes.size()), '\0');
-  text.resize(base64::encode(text.data(), bytes.data(), bytes.size()));
-  return text;
 }
 
 std::string template_for(const Api& api, Kind kind) {

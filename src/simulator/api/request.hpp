@@ -37,7 +37,6 @@ struct Target {
 
 /// Returns the node's name as in reports, or "" if its address does not say which node it belongs to.
 [[nodiscard]] std::string name_of_node(const Api& api, const Target& target);
-[[nodiscard]] std::string base64_of(std::string_view bytes);
 /// Its placeholders {env.NAME:raw} are already filled in.
 [[nodiscard]] std::string template_for(const Api& api, Kind kind);
 /// Returns the secrets of the templates and headers, which a response may repeat.
