@@ -10,7 +10,6 @@
 #include <algorithm>
 #include <cctype>
 #include <cerrno>
-#include <charconv>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -18,6 +17,7 @@
 #include <stdexcept>
 
 #include "base/text/percent.hpp"
+#include "checker/support/number_text.hpp"
 
 namespace clio::systems {
 namespace {
@@ -65,11 +65,7 @@ std::optional<std::string> address_of(std::string_view text, int default_port) {
   const std::size_t colon = text.ends_with(']') ? kNowhere : text.rfind(':');
   std::string_view host = text.substr(0, colon);
   int port = default_port;
-  if (colon != kNowhere) {
-    const char* const end = text.data() + text.size();
-    port = 0;
-    if (std::from_chars(text.data() + colon + 1, end, port).ptr != end) return std::nullopt;
-  }
+  if (colon != kNowhere && !read_number_text(text.substr(colon + 1), port)) return std::nullopt;
   if (port < 1 || port > 65535) return std::nullopt;
   const bool brackets = host.starts_with('[') && host.ends_with(']');
   if (brackets) host = host.substr(1, host.size() - 2);

@@ -9,6 +9,7 @@
 #include <chrono>
 
 #include "adapters/systems/redis_topology.hpp"
+#include "checker/support/number_text.hpp"
 
 namespace clio::systems::redis {
 namespace {
@@ -96,8 +97,7 @@ class Cluster final : public Topology {
   /// An empty host means the host of the node that answered. "?" means a node whose name that node does not know.
   std::optional<std::string> endpoint(const std::string& host, const std::string& port, const std::string& from) {
     std::uint16_t number = 0;
-    const char* const end = port.data() + port.size();
-    if (host == "?" || std::from_chars(port.data(), end, number).ptr != end || number == 0) return std::nullopt;
+    if (host == "?" || !read_number_text(port, number) || number == 0) return std::nullopt;
     return connections_.known_as(address_of(host.empty() ? host_and_port(from).first : host, port));
   }
 

@@ -8,12 +8,12 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
-#include <charconv>
 #include <set>
 
 #include "base/json/shallow_json.hpp"
 #include "base/text/utf8.hpp"
 #include "checker/support/hex.hpp"
+#include "checker/support/number_text.hpp"
 
 namespace clio::api {
 namespace {
@@ -115,10 +115,9 @@ Response parse_resp(std::string_view bytes) {
     const std::size_t line_end = bytes.find("\r\n", end);
     if (line_end == std::string_view::npos) return {};
     std::int32_t length = 0;
-    if (type == '$' || type == '*') {
-      const auto [rest, error] = std::from_chars(bytes.data() + end + 1, bytes.data() + line_end, length);
-      if (error != std::errc() || rest != bytes.data() + line_end) return {State::malformed, "the response is not RESP"};
-    }
+    const bool has_length = type == '$' || type == '*';
+    if (has_length && !read_number_text(bytes.substr(end + 1, line_end - end - 1), length))
+      return {State::malformed, "the response is not RESP"};
     end = line_end + 2 + (type == '$' && length >= 0 ? static_cast<std::size_t>(length) + 2 : 0);
     items_left += type == '*' ? std::max(length, 0) : 0;
   }

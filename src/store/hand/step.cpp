@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <vector>
 
+#include "checker/support/number_text.hpp"
 #include "src/simulator/scenario/fault_table.hpp"
 
 namespace clio::store {
@@ -34,10 +34,7 @@ constexpr std::array<StepForm, 14> kForms{{{"write", "cnvk"},
 /// Reads a word such as "n2" or "-7".
 template <class Number>
 bool read_numbered(std::string_view word, std::string_view prefix, Number& number) {
-  if (!word.starts_with(prefix)) return false;
-  const char* end = word.data() + word.size();
-  const auto read = std::from_chars(word.data() + prefix.size(), end, number);
-  return read.ec == std::errc() && read.ptr == end;
+  return word.starts_with(prefix) && read_number_text(word.substr(prefix.size()), number);
 }
 
 bool read_part(char part, std::string_view word, Step& step) {

@@ -2,7 +2,8 @@
 #include "src/support/text/shard.hpp"
 
 #include <algorithm>
-#include <charconv>
+
+#include "checker/support/number_text.hpp"
 
 namespace clio {
 namespace {
@@ -15,13 +16,10 @@ std::string text_of(const Shard& shard) { return std::to_string(shard.number) + 
 
 Result<Shard, std::string> shard_named(std::string_view text) {
   Shard shard;
-  const char* const end = text.data() + text.size();
-  const auto [slash, wrong] = std::from_chars(text.data(), end, shard.number);
-  if (wrong == std::errc() && slash != end && *slash == '/') {
-    const auto [behind, also_wrong] = std::from_chars(slash + 1, end, shard.of);
-    if (also_wrong == std::errc() && behind == end && shard.number >= 1 && shard.number <= shard.of && shard.of <= kMostShards)
-      return shard;
-  }
+  const std::size_t slash = text.find('/');
+  const bool has_numbers = slash != std::string_view::npos && read_number_text(text.substr(0, slash), shard.number) &&
+                           read_number_text(text.substr(slash + 1), shard.of);
+  if (has_numbers && shard.number >= 1 && shard.number <= shard.of && shard.of <= kMostShards) return shard;
   return Unexpected("found \"" + std::string(text) + "\"; expected a shard such as 3/8 (the third of eight)");
 }
 

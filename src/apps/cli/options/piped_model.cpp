@@ -12,7 +12,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <charconv>
 #include <cstdint>
 #include <cstdlib>
 #include <functional>
@@ -25,6 +24,7 @@
 
 #include "base/text/utf8.hpp"
 #include "checker/objects/searching_object.hpp"
+#include "checker/support/number_text.hpp"
 #include "checker/support/work_clock.hpp"
 #include "src/analysis/report/json.hpp"
 
@@ -39,8 +39,7 @@ constexpr std::uint32_t kRejected = ~std::uint32_t{0};
 /// Numbers of states, operations and file descriptors are below 2^31.
 std::optional<std::uint32_t> number_in_text(std::string_view text) {
   std::int32_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size() || number < 0) return std::nullopt;
+  if (!read_number_text(text, number) || number < 0) return std::nullopt;
   return static_cast<std::uint32_t>(number);
 }
 

@@ -13,7 +13,7 @@
 #include "base/json/configuration_text.hpp"
 #include "base/text/shell_word.hpp"
 #include "checker/history/duration.hpp"
-#include "checker/support/decimal.hpp"
+#include "checker/support/number_text.hpp"
 #include "src/simulator/runtime/line_patterns.hpp"
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
@@ -43,14 +43,7 @@ template <class Number>
 std::optional<Number> number_in(std::string_view text) {
   if (text.starts_with('+')) text.remove_prefix(1);
   Number number{};
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
-}
-
-/// libc++ has no std::from_chars for doubles before version 20.
-template <>
-std::optional<double> number_in(std::string_view text) {
-  return decimal_of(text.substr(text.starts_with('+') ? 1 : 0));
+  return read_number_text(text, number) ? std::optional(number) : std::nullopt;
 }
 
 /// The shortest text that reads as the same number.
