@@ -19,11 +19,9 @@ std::string counted(std::uint64_t count, std::string_view noun) {
 }
 
 std::string duration_text(std::chrono::nanoseconds time) {
-  char text[32];
   const double us = std::chrono::duration<double, std::micro>(time).count();
   const auto [shown, unit] = us < 1e3 ? std::pair(us, "us") : us < 1e6 ? std::pair(us / 1e3, "ms") : std::pair(us / 1e6, "s");
-  std::snprintf(text, sizeof text, "%.*f %s", us < 1e3 || shown >= 100 ? 0 : shown < 10 ? 2 : 1, shown, unit);
-  return text;
+  return decimals(shown, us < 1e3 || shown >= 100 ? 0 : shown < 10 ? 2 : 1) + " " + unit;
 }
 
 std::string decimals(double value, int digits) {

@@ -235,7 +235,7 @@ class PipedModel final : public SearchingObject {
   std::optional<Found> found(const History& history) const override { return searches_ ? pipe_.found(history) : std::nullopt; }
 
  private:
-  bool searches_ = std::getenv("CLIO_MODEL_SEARCHES") != nullptr;  // an older program ignores a variable, but would refuse an option
+  bool searches_ = std::getenv("CLIO_MODEL_SEARCHES") != nullptr;  // docs/formats/model-pipe.md
   std::string name_ = "model";
   std::vector<std::string> any_;
   mutable ModelPipe pipe_;
