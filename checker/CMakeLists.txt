@@ -16,13 +16,13 @@ clio_tiered_library(clio_checker SOURCES ${clio_checker_sources}
       "linearizable/(chains|eager|insertion|lifo_search|object_search|object_system|own_order_of_[a-z]+|register_[a-z]+|time_order|zones)"
       "transactional/(causal_past|list_accesses|order_graph|orders|read_atomic|read_committed|register_accesses)"
       "transactional/(session_guarantees|transactional|transactions|version_spans)" "versions/(indexed_writes|interleaving|stale_pair|sweep)"
-      "minimise/(first_wrong|removal|removal_sources)" "scans/(expansion|objections|timed_order)" objects/certain_order "history/(final_reads|history|value|value_bytes|versions)" "checker/(across_keys|limits)" support/characters
+      "minimise/(first_wrong|removal|removal_sources)" "scans/(expansion|objections|timed_order)" objects/certain_order "history/(final_reads|history|value|value_bytes|versions)" schedule/across_keys budget/limits support/characters
       "measures/(missed_writes|staleness|two_atomicity)" "objects/(counter|register|user)_space" base_relations
       "validate/(causality|closed|closed_reads|definition|reads_apart|replay|snapshots|transactions|versions)"
   # What finds words for a violation that has been found, and what works on few operations.
   ONCE "explain/(objects/)?[a-z_]+_(story|teller)" "asynchronous/(counterexamples|stories)" "(models|textbook)/[a-z_]+" validate/schedules
        "explain/(cause|explain|headline|sentence|story)" "minimise/(ambiguous_cas|complete_picture|explaining_time)" "(diagnose|wording)/[a-z_]+"
-       "checker/(applicability|check|decisions|future_reads|inference|unsure_cas|verdict)" history/duration support/assert support/nearest)
+       checker/check "schedule/(applicability|decisions|inference)" "assumptions/(future_reads|unsure_cas)" history/duration support/assert support/nearest)
 target_sources(clio_checker PRIVATE $<TARGET_OBJECTS:clio_platform>)
 add_library(clio::checker ALIAS clio_checker)
 set_target_properties(clio_checker PROPERTIES EXPORT_NAME checker)

@@ -8,14 +8,14 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/across_keys.hpp"
-#include "checker/decisions.hpp"
-#include "checker/future_reads.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/schedule/across_keys.hpp"
+#include "checker/schedule/decisions.hpp"
+#include "checker/assumptions/future_reads.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/models/needs.hpp"
-#include "checker/unsure_cas.hpp"
-#include "checker/versions/no_op_updates.hpp"
+#include "checker/assumptions/unsure_cas.hpp"
+#include "checker/assumptions/no_op_updates.hpp"
 
 namespace clio {
 namespace {

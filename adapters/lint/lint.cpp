@@ -27,7 +27,7 @@
 #include "checker/history/scan.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/scans/expansion.hpp"
-#include "checker/scans/read_of_scan.hpp"
+#include "checker/history/read_of_scan.hpp"
 
 namespace clio {
 namespace {

@@ -13,8 +13,8 @@
 #include <tuple>
 #include <vector>
 
+#include "checker/models/declared_versions.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/versions/declared.hpp"
 
 namespace clio {
 namespace {

@@ -15,14 +15,14 @@
 #include "checker/engines/late_sources.hpp"
 #include "checker/engines/linearizable/own_order.hpp"
 #include "checker/engines/stage.hpp"
+#include "checker/engines/versions/version_engine.hpp"
 #include "checker/explain/explain.hpp"
 #include "checker/explain/version_order_story.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/platform/platform.hpp"
-#include "checker/schedule.hpp"
-#include "checker/versions/version_engine.hpp"
+#include "checker/schedule/schedule.hpp"
 #include "checker/wording/describe.hpp"
 
 namespace clio::asynchronous {

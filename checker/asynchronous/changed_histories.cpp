@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "checker/history/final_reads.hpp"
+#include "checker/models/declared_versions.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/versions/declared.hpp"
 
 namespace clio::asynchronous {
 namespace {

@@ -11,6 +11,7 @@
 #include "checker/asynchronous/changed_histories.hpp"
 #include "checker/asynchronous/questions.hpp"
 #include "checker/asynchronous/stories.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/engines/linearizable/own_order.hpp"
 #include "checker/explain/cause.hpp"
 #include "checker/explain/explain.hpp"
@@ -21,8 +22,7 @@
 #include "checker/measures/least_staleness.hpp"
 #include "checker/minimise/explaining_time.hpp"
 #include "checker/minimise/few_elements.hpp"
-#include "checker/schedule.hpp"
-#include "checker/support/limit_reached.hpp"
+#include "checker/schedule/schedule.hpp"
 #include "checker/validate/read_proofs.hpp"
 
 namespace clio::asynchronous {

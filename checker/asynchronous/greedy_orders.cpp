@@ -12,9 +12,9 @@
 #include <memory>
 #include <utility>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/support/limit_reached.hpp"
 
 namespace clio::asynchronous {
 namespace {

@@ -23,19 +23,19 @@
 #include "checker/asynchronous/changed_histories.hpp"
 #include "checker/asynchronous/greedy_orders.hpp"
 #include "checker/asynchronous/sweep.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/engines/elements.hpp"
 #include "checker/engines/linearizable/attempt.hpp"
 #include "checker/engines/linearizable/own_order.hpp"
+#include "checker/engines/versions/version_engine.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/minimise/few_elements.hpp"
 #include "checker/objects/small.hpp"
 #include "checker/support/assert.hpp"
-#include "checker/support/limit_reached.hpp"
 #include "checker/support/name_list.hpp"
 #include "checker/validate/validate.hpp"
-#include "checker/versions/version_engine.hpp"
 
 namespace clio::asynchronous {
 namespace {

@@ -11,8 +11,8 @@
 #include <set>
 #include <utility>
 
-#include "checker/engines/reservation.hpp"
-#include "checker/support/limit_reached.hpp"
+#include "checker/budget/limit_reached.hpp"
+#include "checker/budget/reservation.hpp"
 
 namespace clio::asynchronous {
 namespace {

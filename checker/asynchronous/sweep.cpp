@@ -13,10 +13,10 @@
 #include <unordered_set>
 
 #include "checker/asynchronous/subset_sum.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/engines/elements.hpp"
 #include "checker/engines/linearizable/time_order.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/support/limit_reached.hpp"
 
 namespace clio::asynchronous {
 namespace {

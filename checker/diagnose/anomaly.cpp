@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/scans/read_of_scan.hpp"
+#include "checker/history/read_of_scan.hpp"
 
 namespace clio {
 namespace {

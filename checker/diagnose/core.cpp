@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "checker/history/bare_part.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/support/assert.hpp"
 
 namespace clio {

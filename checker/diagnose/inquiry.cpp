@@ -32,10 +32,10 @@
 #include <utility>
 
 #include "checker/graph/graph.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/history/read_of_scan.hpp"
+#include "checker/models/declared_versions.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/scans/read_of_scan.hpp"
-#include "checker/versions/declared.hpp"
 
 namespace clio {
 namespace {

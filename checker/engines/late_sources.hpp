@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "checker/engines/engine.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 
 namespace clio {
 

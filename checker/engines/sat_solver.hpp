@@ -5,7 +5,7 @@
 #include <memory>
 #include <span>
 
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/limits.hpp"
 
 namespace clio {

@@ -26,7 +26,7 @@
 #include <iterator>
 #include <unordered_map>
 
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/open_clauses.hpp"
 #include "checker/engines/sat_solver.hpp"
 #include "checker/support/assert.hpp"

@@ -7,10 +7,10 @@
 #include <utility>
 #include <vector>
 
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/backtracking.hpp"
 #include "checker/engines/engine.hpp"
 #include "checker/engines/order_units.hpp"
-#include "checker/engines/reservation.hpp"
 #include "checker/engines/state_set.hpp"
 #include "checker/limits.hpp"
 #include "checker/objects/object_state.hpp"

@@ -5,7 +5,7 @@
 #include <span>
 #include <vector>
 
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/limits.hpp"
 
 namespace clio {

@@ -35,12 +35,12 @@
 #include "checker/history/bare_part.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/support/assert.hpp"
-#include "checker/support/limit_reached.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/validate/validate.hpp"
-#include "checker/versions/declared.hpp"
+#include "checker/models/declared_versions.hpp"
 
 namespace clio {
 namespace {

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "checker/history/grouped.hpp"
+#include "checker/history/read_of_scan.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/scans/read_of_scan.hpp"
 #include "checker/wording/phrases.hpp"
 #include "checker/wording/version_words.hpp"
 

@@ -6,13 +6,13 @@
 
 #include <utility>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/explain/object_story.hpp"
 #include "checker/explain/version_story.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/minimise/few_elements.hpp"
 #include "checker/minimise/first_wrong.hpp"
 #include "checker/minimise/shrink.hpp"
-#include "checker/support/limit_reached.hpp"
 
 namespace clio {
 namespace {

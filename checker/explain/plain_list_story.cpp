@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/history/bare_part.hpp"
-#include "checker/support/limit_reached.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/validate/definition.hpp"

@@ -15,7 +15,7 @@
 #include "checker/wording/phrases.hpp"
 #include "checker/objects/small.hpp"
 #include "checker/wording/version_words.hpp"
-#include "checker/scans/read_of_scan.hpp"
+#include "checker/history/read_of_scan.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {

@@ -8,10 +8,10 @@
 #include "checker/engines/transactional/accesses.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/parts.hpp"
+#include "checker/models/declared_versions.hpp"
 #include "checker/objects/small.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
-#include "checker/versions/declared.hpp"
 
 namespace clio {
 namespace {

@@ -148,7 +148,7 @@ struct Header {
   bool grouped = false;                                    ///< Clio made the transactions by grouping single operations (rearranged()); no format holds it
   Typed typed = {};
   bool only_real_time = false;                             ///< of a changed_view() with other calls: linearizable ignores processes; no format holds it
-  bool reads_in_time = false;                              ///< no read has a source that was called after the read returned (checker/future_reads.hpp); no format holds it
+  bool reads_in_time = false;                              ///< no read has a source that was called after the read returned (checker/assumptions/future_reads.hpp); no format holds it
   bool keeps_update_order = false;                         ///< an exception to only_real_time: a process's updates of a key keep their order; no format holds it
   bool version_order = false;                              ///< the versions order the updates of each key, and name the source of each read (docs/semantics.md)
   VersionTexts version_texts = {};

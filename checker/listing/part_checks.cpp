@@ -15,7 +15,7 @@
 #include "checker/explain/version_story.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/parts.hpp"
-#include "checker/schedule.hpp"
+#include "checker/schedule/schedule.hpp"
 #include "checker/support/sort_and_unique.hpp"
 
 namespace clio::listing {

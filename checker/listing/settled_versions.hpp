@@ -2,9 +2,9 @@
 
 #include <optional>
 
+#include "checker/assumptions/no_op_updates.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/relations/base_relations.hpp"
-#include "checker/versions/no_op_updates.hpp"
 
 namespace clio::listing {
 

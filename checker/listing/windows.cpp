@@ -18,7 +18,7 @@ namespace {
 
 Windows::Closure closure_for(const BaseRelations& relations, const Model& model) {
   const History& history = relations.history();
-  // Whether a repeated value created a version depends on the updates of other keys (versions/no_op_updates.hpp).
+  // Whether a repeated value created a version depends on the updates of other keys (assumptions/no_op_updates.hpp).
   if (history.header().version_order) return relations.all_distinct() ? Windows::Closure::keys : Windows::Closure::everything;
   const bool has_sources = history.object() == Object::register_ && !history.transactional() && model.change != Change::settled;
   return has_sources ? Windows::Closure::sources : Windows::Closure::keys;

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 
 namespace clio {
 namespace {

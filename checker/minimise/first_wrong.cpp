@@ -16,7 +16,7 @@
 
 #include "checker/history/bare_part.hpp"
 #include "checker/history/user_object.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/objects/small.hpp"
 
 namespace clio {

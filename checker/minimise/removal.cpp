@@ -33,7 +33,7 @@
 
 #include "checker/objects/small.hpp"
 #include "checker/history/user_object.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 
 namespace clio {
 namespace {

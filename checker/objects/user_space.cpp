@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/history/value_bytes.hpp"
 #include "checker/objects/intern_table.hpp"

@@ -18,8 +18,8 @@
 #include <utility>
 
 #include "checker/check.hpp"
-#include "checker/inference.hpp"
 #include "checker/outcomes/shortcuts.hpp"
+#include "checker/schedule/inference.hpp"
 
 namespace clio {
 namespace {

@@ -9,9 +9,9 @@
 
 #include "checker/engines/likelihood.hpp"
 #include "checker/history/parts.hpp"
+#include "checker/history/read_of_scan.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/relations/base_relations.hpp"
-#include "checker/scans/read_of_scan.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/sort_and_unique.hpp"
 

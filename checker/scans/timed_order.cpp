@@ -18,10 +18,10 @@
 #include <unordered_set>
 #include <utility>
 
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/limit_reached.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/scans/objections.hpp"
 #include "checker/support/hash_bytes.hpp"
-#include "checker/support/limit_reached.hpp"
 
 namespace clio::scans {
 namespace {

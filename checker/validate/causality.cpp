@@ -22,8 +22,8 @@
 #include <algorithm>
 #include <unordered_map>
 
-#include "checker/judged_as.hpp"
-#include "checker/support/limit_reached.hpp"
+#include "checker/models/judged_as.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/transactions.hpp"
 

@@ -32,8 +32,8 @@
 #include <utility>
 #include <vector>
 
-#include "checker/judged_as.hpp"
-#include "checker/support/limit_reached.hpp"
+#include "checker/models/judged_as.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"
 #include "checker/validate/witness.hpp"

@@ -37,7 +37,7 @@
 #include <tuple>
 #include <vector>
 
-#include "checker/support/limit_reached.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-#include "checker/support/limit_reached.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/specification.hpp"
 

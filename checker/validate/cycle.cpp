@@ -16,7 +16,7 @@
 #include <algorithm>
 #include <string>
 
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"

@@ -32,14 +32,14 @@
 #include <vector>
 
 #include "checker/history/bare_part.hpp"
-#include "checker/judged_as.hpp"
-#include "checker/support/limit_reached.hpp"
+#include "checker/models/judged_as.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/relation64.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"
 #include "checker/validate/versions.hpp"
-#include "checker/versions/declared.hpp"
+#include "checker/models/declared_versions.hpp"
 
 namespace clio::validate {
 namespace {

@@ -21,7 +21,7 @@
 #include <future>
 #include <utility>
 
-#include "checker/support/limit_reached.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/support/work_clock.hpp"
 #include "checker/validate/transactions.hpp"
 

@@ -7,8 +7,8 @@
 #include <limits>
 #include <numeric>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/history/scan.hpp"
-#include "checker/support/limit_reached.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/witness.hpp"
 

@@ -15,7 +15,7 @@
 
 #include <algorithm>
 
-#include "checker/support/limit_reached.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/validate/transactions.hpp"
 
 namespace clio::validate {

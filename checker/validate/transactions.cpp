@@ -18,7 +18,7 @@
 
 #include <algorithm>
 
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/validate/specification.hpp"
 
 namespace clio::validate {

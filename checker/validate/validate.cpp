@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "checker/history/as_built_in.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/support/assert.hpp"
-#include "checker/support/limit_reached.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/counter_bounds.hpp"
 #include "checker/validate/definition.hpp"

@@ -5,11 +5,11 @@
 #include <map>
 #include <utility>
 
-#include "checker/judged_as.hpp"
+#include "checker/models/declared_versions.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/witness.hpp"
-#include "checker/versions/declared.hpp"
 
 namespace clio::validate {
 namespace {

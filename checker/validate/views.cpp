@@ -12,7 +12,7 @@
 #include <cstdint>
 #include <limits>
 
-#include "checker/support/limit_reached.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/witness.hpp"
 

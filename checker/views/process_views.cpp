@@ -11,14 +11,14 @@
 #include <utility>
 #include <vector>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/check.hpp"
 #include "checker/engines/causal/source_search.hpp"
 #include "checker/engines/serial_sources.hpp"
 #include "checker/engines/stage.hpp"
 #include "checker/support/assert.hpp"
-#include "checker/support/limit_reached.hpp"
 #include "checker/validate/validate.hpp"
-#include "checker/views/view_builder.hpp"
+#include "checker/witnesses/view_builder.hpp"
 
 namespace clio {
 namespace {

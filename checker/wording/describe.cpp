@@ -5,7 +5,7 @@
 
 #include "checker/history/initial_spelling.hpp"
 #include "checker/history/user_object.hpp"
-#include "checker/scans/read_of_scan.hpp"
+#include "checker/history/read_of_scan.hpp"
 #include "checker/support/unprintable.hpp"
 
 namespace clio {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "checker/history/read_of_scan.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/scans/read_of_scan.hpp"
 
 namespace clio {
 

@@ -5,8 +5,8 @@
 #include "checker/wording/describe.hpp"
 #include "checker/wording/phrases.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/scans/read_of_scan.hpp"
-#include "checker/versions/declared.hpp"
+#include "checker/history/read_of_scan.hpp"
+#include "checker/models/declared_versions.hpp"
 
 namespace clio {
 namespace {

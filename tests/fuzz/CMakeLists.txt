@@ -7,7 +7,7 @@ find_package(simdjson REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(zstd REQUIRED)
 file(GLOB_RECURSE clio_fuzzed_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/adapters/*.cpp ${PROJECT_SOURCE_DIR}/base/*.cpp ${PROJECT_SOURCE_DIR}/checker/history/*.cpp ${PROJECT_SOURCE_DIR}/checker/kafka/*.cpp
-     ${PROJECT_SOURCE_DIR}/checker/wording/short_values.cpp ${PROJECT_SOURCE_DIR}/checker/wording/describe.cpp ${PROJECT_SOURCE_DIR}/checker/verdict.cpp ${PROJECT_SOURCE_DIR}/checker/models/*.cpp ${PROJECT_SOURCE_DIR}/checker/relations/*.cpp ${PROJECT_SOURCE_DIR}/checker/support/*.cpp)
+     ${PROJECT_SOURCE_DIR}/checker/wording/short_values.cpp ${PROJECT_SOURCE_DIR}/checker/wording/describe.cpp ${PROJECT_SOURCE_DIR}/checker/models/*.cpp ${PROJECT_SOURCE_DIR}/checker/relations/*.cpp ${PROJECT_SOURCE_DIR}/checker/support/*.cpp)
 list(FILTER clio_fuzzed_sources EXCLUDE REGEX "/adapters/lint/(lint|unwritten_reads)[.]cpp$")  # which need the explainer, and read nothing
 list(FILTER clio_fuzzed_sources EXCLUDE REGEX "/(adapters/systems|base/sockets)/[a-z_]+[.]cpp$")  # only programs link these
 set(clio_fuzzed_objects ${PROJECT_BINARY_DIR}/generated/adapters/objects/shipped_objects.cpp)

@@ -40,6 +40,6 @@ mutant(NAME verifier_believes_every_answer_of_an_order TESTS clio_certificate_te
 mutant(NAME verifier_searches_a_script_without_what_is_left_out TESTS clio_certificate_tests FILE ${replay}
   FIND "needed != kNoOp && !recognised && i < f.history.size()" REPLACE "false"
   CAUGHT_BY "ScriptCertificate.ProvesNothingByLeavingOperationsOut")
-mutant(NAME process_orders_let_a_write_pass_a_read TESTS clio_certificate_tests FILE checker/views/view_builder.cpp
+mutant(NAME process_orders_let_a_write_pass_a_read TESTS clio_certificate_tests FILE checker/witnesses/view_builder.cpp
   FIND "lock.held = true;" REPLACE "lock.held = false;"
   CAUGHT_BY "LaggingCertificate.*")

@@ -97,7 +97,7 @@ mutant(NAME every_cas_is_told_as_a_write TESTS clio_evidence_tests FILE checker/
   FIND "if (!core_among(weaker.history, model, Removal(weaker.history, model, core).operations(), decide, budget)) return std::nullopt;"
   REPLACE "(void)core_among(weaker.history, model, core, decide, budget);"
   CAUGHT_BY "AmbiguousCas.KeepsItsSourcesIfTheViolationNeedsWhatItFound")
-mutant(NAME inference_takes_two_keys_for_one FILE checker/inference.cpp TESTS clio_evidence_tests
+mutant(NAME inference_takes_two_keys_for_one FILE checker/schedule/inference.cpp TESTS clio_evidence_tests
   FIND "return used == 1;" REPLACE "return used >= 1;"
   CAUGHT_BY "Stages.*")
 

@@ -29,7 +29,7 @@ mutant(NAME counter_bounds_take_all_for_rising TESTS clio_evidence_tests FILE ${
 mutant(NAME counter_validator_does_without_adds TESTS clio_evidence_tests FILE checker/validate/counter_bounds.cpp
   FIND "all_kept = all_kept && (kept || value == 0);" REPLACE ""
   CAUGHT_BY "CounterBounds.*")
-mutant(NAME inference_takes_plain_lists_for_transactions TESTS clio_evidence_tests FILE checker/inference.cpp
+mutant(NAME inference_takes_plain_lists_for_transactions TESTS clio_evidence_tests FILE checker/schedule/inference.cpp
   FIND "implies_on(relations_->history(), " REPLACE "implies("
   CAUGHT_BY "Inference.*")
 mutant(NAME growing_validator_lets_reads_miss_adds TESTS clio_oracle_tests FILE checker/validate/causality.cpp

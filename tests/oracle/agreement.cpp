@@ -4,12 +4,12 @@
 
 #include <span>
 
-#include "checker/across_keys.hpp"
+#include "checker/schedule/across_keys.hpp"
 #include "checker/check.hpp"
-#include "checker/decisions.hpp"
+#include "checker/schedule/decisions.hpp"
 #include "checker/engines/counter_bounds.hpp"
 #include "checker/engines/engine.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "tests/oracle/evidence_agreement.hpp"
 #include "tests/oracle/reference_evaluator.hpp"
 

@@ -13,11 +13,11 @@
 
 #include "adapters/formats/native/call_line.hpp"
 #include "adapters/objects/shipped.hpp"
+#include "checker/assumptions/no_op_updates.hpp"
 #include "checker/check.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
-#include "checker/versions/no_op_updates.hpp"
 #include "tests/oracle/bounds.hpp"
 #include "tests/oracle/random_history.hpp"
 #include "tests/oracle/random_transactions.hpp"

@@ -4,7 +4,7 @@
 
 #include "checker/check.hpp"
 #include "checker/engines/engine.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/validate/validate.hpp"
 #include "tests/oracle/agreement.hpp"
 #include "tests/oracle/evidence_agreement.hpp"

@@ -13,10 +13,10 @@
 #include <bit>
 #include <utility>
 
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/along_times.hpp"
 #include "checker/engines/along_times/moves.hpp"
 #include "checker/engines/late_sources.hpp"
-#include "checker/engines/reservation.hpp"
 
 namespace clio::along_times {
 namespace {

@@ -8,7 +8,7 @@
 #include "checker/engines/causal/guess.hpp"
 #include "checker/engines/causal/source_search.hpp"
 #include "checker/engines/engine.hpp"
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 
 namespace clio {
 

@@ -22,7 +22,7 @@
 #include "checker/engines/causal/past_cone.hpp"
 #include "checker/engines/causal/seen_writes.hpp"
 #include "checker/engines/causal/theory.hpp"
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/support/assert.hpp"
 
 namespace clio::causal {

@@ -8,7 +8,7 @@
 
 #include "checker/engines/causal/clock_pool.hpp"
 #include "checker/engines/causal/events.hpp"
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/graph/graph.hpp"
 #include "checker/limits.hpp"
 

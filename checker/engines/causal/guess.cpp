@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/causal/lazy_store.hpp"
 #include "checker/engines/causal/source_search.hpp"
-#include "checker/engines/reservation.hpp"
 
 namespace clio::causal {
 namespace {

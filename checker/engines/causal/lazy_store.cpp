@@ -21,10 +21,10 @@
 #include <utility>
 #include <vector>
 
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/causal/replicas.hpp"
 #include "checker/engines/causal/undo_log.hpp"
 #include "checker/engines/likelihood.hpp"
-#include "checker/engines/reservation.hpp"
 
 namespace clio::causal {
 namespace {

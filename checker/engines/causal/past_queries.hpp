@@ -17,9 +17,9 @@
 #include <utility>
 #include <vector>
 
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/causal/clock_pool.hpp"
 #include "checker/engines/causal/event_order.hpp"
-#include "checker/engines/reservation.hpp"
 
 namespace clio::causal {
 

@@ -6,7 +6,7 @@
 
 #include "checker/engines/causal/process_order.hpp"
 #include "checker/engines/causal/theory.hpp"
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/support/first_false.hpp"
 #include "checker/support/object_pool.hpp"
 

@@ -9,7 +9,7 @@
 #include "checker/engines/causal/many_sessions.hpp"
 #include "checker/engines/causal/unserved_processes.hpp"
 #include "checker/engines/causal/write_order.hpp"
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/support/first_false.hpp"
 #include "checker/support/object_pool.hpp"
 

@@ -6,12 +6,12 @@
 #include <span>
 #include <vector>
 
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/backtracking.hpp"
 #include "checker/engines/linearizable/growth.hpp"
 #include "checker/engines/linearizable/mask.hpp"
 #include "checker/engines/linearizable/object_problem.hpp"
 #include "checker/engines/linearizable/trace.hpp"
-#include "checker/engines/reservation.hpp"
 #include "checker/objects/object_state.hpp"
 
 namespace clio::linearizable {

@@ -8,7 +8,7 @@
 #include "checker/engines/backtracking.hpp"
 #include "checker/engines/linearizable/closure.hpp"
 #include "checker/engines/linearizable/trace.hpp"
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/limits.hpp"
 
 // Depth-first search through a layered graph of configurations.

@@ -26,8 +26,8 @@
 #include <unordered_set>
 #include <utility>
 
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/linearizable/time_order.hpp"
-#include "checker/engines/reservation.hpp"
 #include "checker/objects/object_state.hpp"
 #include "checker/support/assert.hpp"
 

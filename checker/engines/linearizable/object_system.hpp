@@ -3,7 +3,7 @@
 #include <memory>
 #include <vector>
 
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/linearizable/closure.hpp"
 #include "checker/engines/linearizable/foresight.hpp"
 #include "checker/engines/linearizable/mask.hpp"

@@ -12,11 +12,11 @@
 #include <map>
 #include <utility>
 
+#include "checker/budget/limit_reached.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/linearizable/reductions.hpp"
 #include "checker/engines/linearizable/time_order.hpp"
 #include "checker/engines/linearizable/timeline.hpp"
-#include "checker/engines/reservation.hpp"
-#include "checker/support/limit_reached.hpp"
 
 namespace clio::linearizable {
 namespace {

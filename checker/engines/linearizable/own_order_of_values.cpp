@@ -24,8 +24,8 @@
 #include <utility>
 #include <vector>
 
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/backtracking.hpp"
-#include "checker/engines/reservation.hpp"
 #include "checker/history/parts.hpp"
 
 namespace clio::linearizable {

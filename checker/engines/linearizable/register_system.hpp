@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/linearizable/closure.hpp"
 #include "checker/engines/linearizable/mask.hpp"
 #include "checker/engines/linearizable/register_timeline.hpp"

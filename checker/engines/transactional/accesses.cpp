@@ -4,7 +4,7 @@
 #include <unordered_map>
 
 #include "checker/support/assert.hpp"
-#include "checker/versions/declared.hpp"
+#include "checker/models/declared_versions.hpp"
 
 namespace clio::transactional {
 namespace {

@@ -11,7 +11,7 @@
 #include "checker/engines/transactional/set_elements.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/relations/base_relations.hpp"
-#include "checker/versions/indexed_writes.hpp"
+#include "checker/engines/versions/indexed_writes.hpp"
 
 namespace clio::transactional {
 

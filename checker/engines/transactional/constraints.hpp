@@ -3,7 +3,7 @@
 #include <functional>
 #include <vector>
 
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/transactional/evidence.hpp"
 #include "checker/engines/transactional/order_graph.hpp"
 #include "checker/engines/transactional/theory.hpp"

@@ -15,7 +15,7 @@
 #include <optional>
 #include <utility>
 
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/transactional/growing_sets.hpp"
 #include "checker/graph/graph.hpp"
 

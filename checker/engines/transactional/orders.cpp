@@ -30,7 +30,7 @@
 
 #include "checker/engines/causal/many_sessions.hpp"
 #include "checker/engines/linearizable/time_order.hpp"
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/transactional/order_choices.hpp"
 #include "checker/engines/transactional/theory.hpp"
 #include "checker/support/assert.hpp"

@@ -14,7 +14,7 @@
 
 #include "checker/engines/transactional/constraints.hpp"
 #include "checker/engines/transactional/reads_by_place.hpp"
-#include "checker/scans/read_of_scan.hpp"
+#include "checker/history/read_of_scan.hpp"
 
 namespace clio::transactional {
 namespace {

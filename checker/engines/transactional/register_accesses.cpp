@@ -11,7 +11,7 @@
 #include "checker/engines/transactional/accesses.hpp"
 #include "checker/engines/transactional/faults.hpp"
 #include "checker/engines/transactional/own_writes.hpp"
-#include "checker/versions/declared.hpp"
+#include "checker/models/declared_versions.hpp"
 
 namespace clio::transactional {
 namespace {

@@ -16,15 +16,15 @@
 
 #include "checker/engines/engine.hpp"
 #include "checker/engines/late_sources.hpp"
-#include "checker/engines/reservation.hpp"
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/merged_order.hpp"
 #include "checker/engines/specification_search.hpp"
 #include "checker/engines/stage.hpp"
 #include "checker/engines/transactional/growing_sets.hpp"
 #include "checker/engines/transactional/guesses.hpp"
 #include "checker/engines/transactional/source_search.hpp"
-#include "checker/judged_as.hpp"
-#include "checker/versions/declared.hpp"
+#include "checker/models/judged_as.hpp"
+#include "checker/models/declared_versions.hpp"
 
 namespace clio {
 

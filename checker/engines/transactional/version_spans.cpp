@@ -6,8 +6,8 @@
 #include <tuple>
 
 #include "checker/engines/transactional/transactions.hpp"
+#include "checker/models/declared_versions.hpp"
 #include "checker/support/sort_and_unique.hpp"
-#include "checker/versions/declared.hpp"
 
 namespace clio::transactional {
 

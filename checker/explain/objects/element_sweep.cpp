@@ -14,9 +14,9 @@
 #include <tuple>
 #include <vector>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/support/limit_reached.hpp"
 
 namespace clio {
 namespace {

@@ -10,7 +10,7 @@
 
 #include "checker/engines/elements.hpp"
 #include "checker/history/final_reads.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/wording/describe.hpp"
 
 namespace clio {

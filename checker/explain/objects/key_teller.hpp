@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/explain/objects/certain_order.hpp"
 #include "checker/explain/story.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/support/limit_reached.hpp"
 #include "checker/wording/phrases.hpp"
 #include "checker/wording/words.hpp"
 

@@ -17,7 +17,7 @@
 #include "checker/explain/objects/element_teller.hpp"
 #include "checker/explain/objects/first_misfit.hpp"
 #include "checker/explain/objects/text_pieces.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 
 namespace clio {
 namespace {

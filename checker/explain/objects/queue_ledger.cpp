@@ -16,8 +16,8 @@
 #include <unordered_map>
 #include <utility>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/support/limit_reached.hpp"
 
 namespace clio {
 namespace {

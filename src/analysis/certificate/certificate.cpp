@@ -15,7 +15,7 @@
 
 #include "checker/check.hpp"
 #include "checker/history/digest.hpp"
-#include "checker/support/limit_reached.hpp"
+#include "checker/budget/limit_reached.hpp"
 #include "src/analysis/certificate/refinement.hpp"
 #include "src/analysis/certificate/witness_execution.hpp"
 #include "src/analysis/verify/verify.hpp"

@@ -15,7 +15,7 @@
 #include <queue>
 
 #include "checker/history/final_reads.hpp"
-#include "checker/support/limit_reached.hpp"
+#include "checker/budget/limit_reached.hpp"
 
 namespace clio::certificate {
 

@@ -13,10 +13,10 @@
 #include <utility>
 #include <vector>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/check.hpp"
 #include "checker/engines/engine.hpp"
-#include "checker/support/limit_reached.hpp"
-#include "checker/views/view_builder.hpp"
+#include "checker/witnesses/view_builder.hpp"
 
 namespace clio::certificate {
 namespace {

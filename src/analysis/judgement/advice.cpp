@@ -9,13 +9,13 @@
 #include <unordered_set>
 #include <utility>
 
+#include "checker/assumptions/no_op_updates.hpp"
 #include "checker/engines/likelihood.hpp"
 #include "checker/history/predicate_object.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/minimise/ambiguous_cas.hpp"
 #include "checker/objects/small.hpp"
 #include "checker/relations/base_relations.hpp"
-#include "checker/versions/no_op_updates.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio {

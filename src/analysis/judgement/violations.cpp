@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "checker/wording/describe.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/relations/base_relations.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/textbook/textbook.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "adapters/objects/shipped.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"

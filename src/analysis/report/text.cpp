@@ -6,7 +6,7 @@
 #include "base/text/shell_word.hpp"
 #include "checker/wording/describe.hpp"
 #include "checker/history/user_object.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/textbook/textbook.hpp"
 #include "src/analysis/judgement/advice.hpp"
 #include "src/analysis/judgement/asynchrony.hpp"

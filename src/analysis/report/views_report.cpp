@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/wording/describe.hpp"
 #include "src/support/text/words.hpp"
 

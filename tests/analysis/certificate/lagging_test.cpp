@@ -6,7 +6,7 @@
 #include <string>
 
 #include "checker/check.hpp"
-#include "checker/views/view_builder.hpp"
+#include "checker/witnesses/view_builder.hpp"
 #include "src/analysis/certificate/certificate.hpp"
 #include "src/analysis/certificate/witness_execution.hpp"
 #include "src/analysis/verify/verify.hpp"

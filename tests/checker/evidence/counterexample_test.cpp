@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/validate.hpp"
 #include "tests/checker/evidence/random_evidence.hpp"

@@ -7,7 +7,7 @@
 #include "checker/explain/explain.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/parts.hpp"
-#include "checker/schedule.hpp"
+#include "checker/schedule/schedule.hpp"
 
 namespace clio::test {
 namespace {

@@ -10,7 +10,7 @@
 #include "checker/diagnose/right_answers.hpp"
 #include "checker/explain/answer_story.hpp"
 #include "checker/objects/small.hpp"
-#include "checker/schedule.hpp"
+#include "checker/schedule/schedule.hpp"
 #include "tests/adapters/objects/script_verdict.hpp"
 #include "tests/adapters/objects/text_object.hpp"
 #include "tests/checker/evidence/brute.hpp"

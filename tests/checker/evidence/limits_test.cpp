@@ -5,9 +5,9 @@
 #include <chrono>
 #include <vector>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/check.hpp"
 #include "checker/explain/object_story.hpp"
-#include "checker/support/limit_reached.hpp"
 #include "checker/validate/validate.hpp"
 #include "tests/checker/evidence/brute.hpp"
 

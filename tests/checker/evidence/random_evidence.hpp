@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "checker/history/history.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "tests/oracle/plan.hpp"
 #include "tests/oracle/random_history.hpp"
 

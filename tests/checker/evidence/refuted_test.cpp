@@ -3,7 +3,7 @@
 
 #include "checker/check.hpp"
 #include "checker/explain/explain.hpp"
-#include "checker/schedule.hpp"
+#include "checker/schedule/schedule.hpp"
 #include "checker/views/process_views.hpp"
 #include "tests/support/histories.hpp"
 

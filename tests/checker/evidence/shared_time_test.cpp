@@ -1,6 +1,6 @@
 // After a violation, the remaining models of a classification share one short time limit.
 
-#include "checker/shared_time.hpp"
+#include "checker/budget/shared_time.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // Rows that are decided ahead of their turn: when that begins and ends, and that nobody can tell from the verdicts.
 
-#include "checker/speculation.hpp"
+#include "checker/schedule/speculation.hpp"
 
 #include <gtest/gtest.h>
 

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "checker/check.hpp"
-#include "checker/decisions.hpp"
-#include "checker/schedule.hpp"
+#include "checker/schedule/decisions.hpp"
+#include "checker/schedule/schedule.hpp"
 #include "checker/validate/validate.hpp"
 #include "tests/checker/evidence/random_evidence.hpp"
 #include "tests/checker/evidence/random_transactions.hpp"

@@ -8,9 +8,9 @@
 #include <atomic>
 #include <initializer_list>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/check.hpp"
-#include "checker/decisions.hpp"
-#include "checker/support/limit_reached.hpp"
+#include "checker/schedule/decisions.hpp"
 #include "checker/validate/validate.hpp"
 #include "checker/views/process_views.hpp"
 #include "tests/oracle/random_history.hpp"

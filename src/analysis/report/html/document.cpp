@@ -10,11 +10,11 @@
 #include <set>
 
 #include "base/text/utf8.hpp"
-#include "checker/across_keys.hpp"
+#include "checker/schedule/across_keys.hpp"
 #include "checker/engines/merged_order.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/user_object.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 #include "src/analysis/draw/measures.hpp"
 #include "src/analysis/judgement/annotations.hpp"
 #include "src/analysis/judgement/leniency.hpp"

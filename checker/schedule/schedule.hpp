@@ -9,8 +9,8 @@
 #include "checker/engines/engine.hpp"
 #include "checker/engines/sequential/parts.hpp"
 #include "checker/engines/stage.hpp"
-#include "checker/inference.hpp"
-#include "checker/versions/version_engine.hpp"
+#include "checker/engines/versions/version_engine.hpp"
+#include "checker/schedule/inference.hpp"
 
 namespace clio {
 

@@ -8,19 +8,19 @@
 //
 // Tested by tests/checker/evidence/stages_test.cpp.
 
-#include "checker/schedule.hpp"
+#include "checker/schedule/schedule.hpp"
 
 #include <algorithm>
 #include <array>
 #include <initializer_list>
 #include <utility>
 
-#include "checker/across_keys.hpp"
 #include "checker/applicability.hpp"
 #include "checker/engines/counter_bounds.hpp"
 #include "checker/engines/late_sources.hpp"
 #include "checker/engines/linearizable/attempt.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
+#include "checker/schedule/across_keys.hpp"
 
 namespace clio {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "checker/asynchronous/asynchronous.hpp"
 #include "checker/engines/counter_bounds.hpp"
-#include "checker/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/scans/scans.hpp"
 #include "checker/textbook/textbook.hpp"
 

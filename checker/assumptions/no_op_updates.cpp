@@ -10,7 +10,7 @@
 // linearizable, their pass must hold with the versions of the late reads.
 //
 // Tested by tests/checker/evidence/real_versions_test.cpp and tests/oracle/no_op_updates_test.cpp.
-#include "checker/versions/no_op_updates.hpp"
+#include "checker/assumptions/no_op_updates.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -19,10 +19,10 @@
 #include <string>
 #include <utility>
 
+#include "checker/assumptions/restarts.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/versions.hpp"
-#include "checker/versions/restarts.hpp"
 
 namespace clio::versions {
 namespace {

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "checker/budget/shared_time.hpp"
 #include "checker/check_options.hpp"
-#include "checker/shared_time.hpp"
 
 namespace clio::versions {
 

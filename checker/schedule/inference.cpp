@@ -1,6 +1,6 @@
 // Tested by tests/checker/evidence/inference_test.cpp and stages_test.cpp.
 
-#include "checker/inference.hpp"
+#include "checker/schedule/inference.hpp"
 
 #include <algorithm>
 #include <string>
@@ -10,7 +10,7 @@
 #include "checker/engines/merged_order.hpp"
 #include "checker/engines/serial_sources.hpp"
 #include "checker/engines/stage.hpp"
-#include "checker/judged_as.hpp"
+#include "checker/models/judged_as.hpp"
 
 namespace clio {
 namespace {

@@ -4,7 +4,7 @@
 //
 // Tested by tests/oracle/future_reads_test.cpp.
 
-#include "checker/future_reads.hpp"
+#include "checker/assumptions/future_reads.hpp"
 
 #include <algorithm>
 #include <array>
@@ -12,11 +12,11 @@
 #include <utility>
 
 #include "checker/asynchronous/asynchronous.hpp"
-#include "checker/decisions.hpp"
 #include "checker/engines/late_sources.hpp"
 #include "checker/explain/story.hpp"
 #include "checker/history/user_object.hpp"
-#include "checker/inference.hpp"
+#include "checker/schedule/decisions.hpp"
+#include "checker/schedule/inference.hpp"
 #include "checker/wording/words.hpp"
 
 namespace clio {

@@ -6,7 +6,7 @@
 
 #include "checker/engines/engine.hpp"
 #include "checker/engines/transactional/accesses.hpp"
-#include "checker/versions/sweep.hpp"
+#include "checker/engines/versions/sweep.hpp"
 
 namespace clio::versions {
 

@@ -4,7 +4,7 @@
 // chain. The others have changed nothing, and are placed like reads.
 //
 // Tested by tests/oracle/version_order_test.cpp.
-#include "checker/versions/sweep.hpp"
+#include "checker/engines/versions/sweep.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "checker/history/final_reads.hpp"
-#include "checker/versions/declared.hpp"
+#include "checker/models/declared_versions.hpp"
 
 namespace clio::versions {
 namespace {

@@ -2,7 +2,7 @@
 // that transaction, or if one of its reads can have got its value only from the compare-and-set.
 // But if a compare-and-set failed, the write before it in its transaction is one more source, which the counterexample need not hold.
 // Tested by tests/checker/transactional/unsure_cas_test.cpp.
-#include "checker/unsure_cas.hpp"
+#include "checker/assumptions/unsure_cas.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,4 +1,4 @@
-#include "checker/speculation.hpp"
+#include "checker/schedule/speculation.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -11,7 +11,7 @@
 //
 // Tested by tests/oracle/across_keys_test.cpp.
 
-#include "checker/across_keys.hpp"
+#include "checker/schedule/across_keys.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -19,18 +19,18 @@
 #include <utility>
 #include <vector>
 
+#include "checker/budget/reservation.hpp"
 #include "checker/engines/linearizable/attempt.hpp"
 #include "checker/engines/linearizable/own_order.hpp"
 #include "checker/engines/merged_order.hpp"
-#include "checker/engines/reservation.hpp"
 #include "checker/engines/specification_search.hpp"
 #include "checker/engines/stage.hpp"
 #include "checker/engines/transactional/accesses.hpp"
 #include "checker/engines/transactional/guesses.hpp"
 #include "checker/graph/graph.hpp"
-#include "checker/inference.hpp"
 #include "checker/minimise/removal.hpp"
 #include "checker/objects/object_state.hpp"
+#include "checker/schedule/inference.hpp"
 #include "checker/support/sort_and_unique.hpp"
 
 namespace clio {

@@ -6,7 +6,7 @@
 
 #include "checker/check_options.hpp"
 #include "checker/relations/base_relations.hpp"
-#include "checker/schedule.hpp"
+#include "checker/schedule/schedule.hpp"
 
 namespace clio {
 

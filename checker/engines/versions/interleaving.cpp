@@ -4,7 +4,7 @@
 // Otherwise the timed-out writes would be used up long before a read that has no other source.
 //
 // Tested by tests/oracle/version_order_test.cpp.
-#include "checker/versions/interleaving.hpp"
+#include "checker/engines/versions/interleaving.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -14,8 +14,8 @@
 #include <unordered_set>
 
 #include "checker/history/final_reads.hpp"
+#include "checker/models/declared_versions.hpp"
 #include "checker/support/sort_and_unique.hpp"
-#include "checker/versions/declared.hpp"
 
 namespace clio::versions {
 namespace {

@@ -2,7 +2,7 @@
 // whether a restart can be ruled out.
 //
 // Tested by tests/checker/evidence/real_versions_test.cpp and tests/oracle/no_op_updates_test.cpp.
-#include "checker/versions/restarts.hpp"
+#include "checker/assumptions/restarts.hpp"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 // (the argument is in engines/causal/process_order.cpp).
 //
 // Tested by tests/checker/evidence/views_test.cpp and tests/analysis/certificate/lagging_test.cpp.
-#include "checker/views/view_builder.hpp"
+#include "checker/witnesses/view_builder.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -17,9 +17,9 @@
 #include <span>
 #include <utility>
 
+#include "checker/budget/limit_reached.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/support/assert.hpp"
-#include "checker/support/limit_reached.hpp"
 
 namespace clio {
 namespace {

@@ -1,9 +1,9 @@
 // Tested by tests/oracle/version_order_test.cpp.
-#include "checker/versions/indexed_writes.hpp"
+#include "checker/engines/versions/indexed_writes.hpp"
 
 #include <algorithm>
 
-#include "checker/versions/declared.hpp"
+#include "checker/models/declared_versions.hpp"
 
 namespace clio::versions {
 

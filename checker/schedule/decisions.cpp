@@ -5,7 +5,7 @@
 //
 // Tested by tests/checker/evidence/stages_test.cpp, inference_test.cpp and speculation_test.cpp.
 
-#include "checker/decisions.hpp"
+#include "checker/schedule/decisions.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -17,17 +17,17 @@
 
 #include "checker/applicability.hpp"
 #include "checker/asynchronous/asynchronous.hpp"
+#include "checker/budget/shared_time.hpp"
 #include "checker/engines/late_sources.hpp"
 #include "checker/explain/explain.hpp"
 #include "checker/history/as_built_in.hpp"
-#include "checker/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/minimise/earliest_core.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/platform/platform.hpp"
 #include "checker/scans/scans.hpp"
-#include "checker/schedule.hpp"
-#include "checker/shared_time.hpp"
-#include "checker/speculation.hpp"
+#include "checker/schedule/schedule.hpp"
+#include "checker/schedule/speculation.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/textbook/textbook.hpp"
 #include "checker/validate/validate.hpp"

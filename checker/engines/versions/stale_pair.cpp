@@ -2,13 +2,13 @@
 // pass in the order of the calls, whereas the engines would first relate all operations of the key.
 //
 // Tested by tests/oracle/version_order_test.cpp.
-#include "checker/versions/stale_pair.hpp"
+#include "checker/engines/versions/stale_pair.hpp"
 
 #include <algorithm>
 #include <cstdint>
 #include <optional>
 
-#include "checker/versions/declared.hpp"
+#include "checker/models/declared_versions.hpp"
 
 namespace clio::versions {
 namespace {

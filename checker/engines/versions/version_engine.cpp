@@ -3,7 +3,7 @@
 // serializability and serializability of each key alone, and most keys need no more than a sweep.
 //
 // Tested by tests/oracle/version_order_test.cpp.
-#include "checker/versions/version_engine.hpp"
+#include "checker/engines/versions/version_engine.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -13,12 +13,12 @@
 
 #include "checker/engines/late_sources.hpp"
 #include "checker/engines/transactional/accesses.hpp"
+#include "checker/engines/versions/interleaving.hpp"
+#include "checker/engines/versions/stale_pair.hpp"
+#include "checker/engines/versions/sweep.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/final_reads.hpp"
-#include "checker/versions/declared.hpp"
-#include "checker/versions/interleaving.hpp"
-#include "checker/versions/stale_pair.hpp"
-#include "checker/versions/sweep.hpp"
+#include "checker/models/declared_versions.hpp"
 
 namespace clio::versions {
 namespace {
