@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "checker/schedule/across_keys.hpp"
-#include "checker/schedule/decisions.hpp"
+#include "checker/dispatch/decide_models.hpp"
 #include "checker/assumptions/future_reads.hpp"
 #include "checker/models/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"

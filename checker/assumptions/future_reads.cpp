@@ -12,10 +12,10 @@
 #include <utility>
 
 #include "checker/asynchronous/asynchronous.hpp"
+#include "checker/dispatch/decide_models.hpp"
 #include "checker/engines/late_sources.hpp"
 #include "checker/explain/story.hpp"
 #include "checker/history/user_object.hpp"
-#include "checker/schedule/decisions.hpp"
 #include "checker/schedule/inference.hpp"
 #include "checker/wording/words.hpp"
 

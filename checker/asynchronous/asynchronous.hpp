@@ -1,18 +1,11 @@
 #pragma once
 
-#include <string>
-
 #include "checker/check_options.hpp"
 #include "checker/engines/engine.hpp"
 #include "checker/relations/base_relations.hpp"
 
 // Checks the models `regular`, `bounded-staleness` and `eventual`. Each of them is defined as linearizability of a transformed history.
 namespace clio::asynchronous {
-
-/// Returns the reason why the model does not apply to the history, or an empty string if it applies.
-[[nodiscard]] std::string not_applicable(const History& history, const Model& model);
-/// Like not_applicable() for bounded-staleness, but does not require the history to specify a staleness bound.
-[[nodiscard]] std::string why_no_staleness(const History& history);
 
 /// Decides the model, validates the evidence and explains a violation. Tests can pass Path::complete to force the general search.
 /// `linearizable` is the verdict on linearizability of the same history, or null if there is none.

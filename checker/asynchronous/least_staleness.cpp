@@ -10,13 +10,13 @@
 #include <new>
 #include <set>
 
-#include "checker/asynchronous/asynchronous.hpp"
 #include "checker/asynchronous/changed_histories.hpp"
 #include "checker/asynchronous/questions.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/measures/staleness.hpp"
 #include "checker/minimise/few_elements.hpp"
 #include "checker/objects/small.hpp"
+#include "checker/schedule/read_models.hpp"
 #include "checker/validate/validate.hpp"
 
 namespace clio {
@@ -138,7 +138,7 @@ class BoundSearch {
 }  // namespace
 
 std::optional<LeastStaleness> least_staleness(const History& history, const Limits& limits) try {
-  if (history.has_scans() || !asynchronous::why_no_staleness(history).empty()) return std::nullopt;
+  if (history.has_scans() || !why_no_staleness(history).empty()) return std::nullopt;
   Budget budget(limits);
   return BoundSearch(history, budget).of_whole();
 } catch (const std::bad_alloc&) {

@@ -15,6 +15,15 @@ namespace clio {
   return all;
 }
 
+/// Returns the first operation that is wanted, or kNoOp.
+template <class Wanted>
+[[nodiscard]] OpId first_operation(const History& history, const Wanted& wanted) {
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if (wanted(id_at<OpId>(i))) return id_at<OpId>(i);
+  }
+  return kNoOp;
+}
+
 /// Maps operation ids in `part` to their ids in the whole history.
 [[nodiscard]] inline std::vector<OpId> in_whole(const SubHistory& part, std::vector<OpId> operations) {
   for (OpId& op : operations) op = part.origin[index(op)];

@@ -11,10 +11,6 @@
 
 namespace clio {
 
-/// The guarantees of Maelstrom's kafka workload (docs/models.md). It is the only model that applies to the bundled object definition
-/// `kafka`.
-extern const Model kKafka;
-
 namespace kafka {
 
 /// The kinds of anomaly. This file calls them *faults*; they are unrelated to injected faults. Causes are listed before their effects.

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "checker/kafka/kafka.hpp"
 
 namespace clio {
 

@@ -102,8 +102,10 @@ struct Model {
 extern const Model kLinearizable, kSequential, kCache, kCausalConvergent, kCausal, kWeakCausal, kPram, kReadYourWrites, kMonotonicReads,
     kMonotonicWrites, kWritesFollowReads, kStrictSerializable, kSerializable, kSnapshotIsolation, kPrefix, kReadAtomic, kReadCommitted, kAdyaSerializable,
     kAdyaSnapshotIsolation, kAdyaReadCommitted, kRegular, kBoundedStaleness, kEventual, kStrongSnapshotIsolation;
-/// The textbooks' two models of schedules (checker/schedules). They judge the order of the steps, which other histories do not have.
+/// The textbooks' two models of schedules (checker/textbook). They judge the order of the steps, which other histories do not have.
 extern const Model kConflictSerializable, kViewSerializable;
+/// The guarantees of Maelstrom's kafka workload (docs/models.md). It is the only model that applies to the bundled object `kafka`.
+extern const Model kKafka;
 
 /// All models, strongest first, in table order.
 [[nodiscard]] std::span<const Model* const> catalogue();

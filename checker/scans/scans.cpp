@@ -30,12 +30,11 @@
 #include "checker/scans/neighbourhood.hpp"
 #include "checker/scans/time_account.hpp"
 #include "checker/scans/timed_order.hpp"
-#include "checker/schedule/decisions.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/validate/scans.hpp"
-#include "checker/views/process_views.hpp"
+#include "checker/witnesses/validated_views.hpp"
 #include "checker/wording/describe.hpp"
 
 namespace clio::scans {
@@ -102,9 +101,11 @@ Verdict by_serial_order(const Model& model, std::span<const OpId> order) {
 
 class ScanDecisions {
  public:
-  ScanDecisions(const History& history, std::span<const Model* const> models, const CheckOptions& options, Method method)
+  ScanDecisions(const History& history, std::span<const Model* const> models, const CheckOptions& options, DecideReads decide_reads,
+                Method method)
       : history_(history),
         options_(options),
+        decide_reads_(decide_reads),
         method_(method),
         relations_(history),
         expander_(history),
@@ -115,14 +116,14 @@ class ScanDecisions {
     for (const Model* model : models) {
       const Model* const helper = at_once_ && reading_for(*model) != Reading::twice ? nullptr : helper_of(*model);
       const auto is_helper = [&](const Row& row) { return row.verdict.model == helper; };
-      if (helper != nullptr && clio::not_applicable(history, *model).empty() && std::none_of(rows_.begin(), rows_.end(), is_helper))
+      if (helper != nullptr && not_applicable(history, *model).empty() && std::none_of(rows_.begin(), rows_.end(), is_helper))
         rows_.push_back({.verdict = {.model = helper}, .asked = false});
     }
   }
 
   std::vector<Verdict> run() {
     for (Row& row : rows_) {
-      const std::string why = clio::not_applicable(history_, *row.verdict.model);
+      const std::string why = not_applicable(history_, *row.verdict.model);
       if (!why.empty()) close(row, {.reason = why, .applies = false});
     }
     refute_by_impossible_answer();
@@ -306,7 +307,7 @@ class ScanDecisions {
     options.keep_witnesses = true;
     options.witness = options.witness || (reading == Reading::at_once && !history_.transactional());  // for sequential's own replay
     options.explain = options.explain && std::any_of(rows.begin(), rows.end(), [](const Row* row) { return row->asked; });
-    std::vector<Verdict> verdicts = decide_models(relations, models, options);
+    std::vector<Verdict> verdicts = decide_reads_(relations, models, options);
     for (std::size_t i = 0; i < rows.size(); ++i) {
       Row& row = *rows[i];
       Verdict& verdict = verdicts[i];
@@ -452,6 +453,7 @@ class ScanDecisions {
 
   const History& history_;
   const CheckOptions& options_;
+  DecideReads decide_reads_;
   Method method_;
   TimeAccount time_{options_.limits};
   BaseRelations relations_;
@@ -468,17 +470,9 @@ class ScanDecisions {
 
 }  // namespace
 
-std::vector<Verdict> decide(const History& history, std::span<const Model* const> models, const CheckOptions& options, Method method) {
-  return ScanDecisions(history, models, options, method).run();
-}
-
-std::string not_applicable(const History& history, const Model& model) {
-  if (!history.has_scans() || reading_for(model) == Reading::at_once) return {};
-  for (std::size_t i = 0; i < history.size(); ++i) {
-    const OpId op = id_at<OpId>(i);
-    if (history.kind(op) == Kind::scan && Scan(history, op).where != nullptr) return "it is not defined for scans with a predicate";
-  }
-  return {};
+std::vector<Verdict> decide(const History& history, std::span<const Model* const> models, const CheckOptions& options,
+                            DecideReads decide_reads, Method method) {
+  return ScanDecisions(history, models, options, decide_reads, method).run();
 }
 
 }  // namespace clio::scans

@@ -2,10 +2,10 @@
 
 #include <cstdint>
 #include <span>
-#include <string>
 #include <vector>
 
 #include "checker/check_options.hpp"
+#include "checker/relations/base_relations.hpp"
 
 namespace clio::scans {
 
@@ -17,15 +17,15 @@ enum class Method : std::uint8_t {
   in_rounds,       ///< like by_reads, but always add the reads of absent keys gradually, over several rounds
 };
 
+/// Decides models for a history in which reads replace the scans.
+using DecideReads = std::vector<Verdict> (*)(const BaseRelations&, std::span<const Model* const>, const CheckOptions&);
+
 /// Implements check() for a history that has scans. The verdicts are in the order of `models`.
 ///
 /// A counterexample treats a scan as reading only the keys that the explanation mentions.
 /// A verdict may be unknown if the scans' ranges contain too many keys to expand to reads. The number of keys is not a problem for
 /// `read-committed`, `adya-read-committed`, `eventual`, or models that use snapshots.
 [[nodiscard]] std::vector<Verdict> decide(const History& history, std::span<const Model* const> models, const CheckOptions& options,
-                                          Method method = Method::automatic);
-
-/// Returns the reason why the history's scans prevent the model from applying, or an empty string if they do not.
-[[nodiscard]] std::string not_applicable(const History& history, const Model& model);
+                                          DecideReads decide_reads, Method method = Method::automatic);
 
 }  // namespace clio::scans

@@ -2,11 +2,12 @@
 
 #include <algorithm>
 
-#include "checker/asynchronous/asynchronous.hpp"
 #include "checker/engines/counter_bounds.hpp"
+#include "checker/history/parts.hpp"
+#include "checker/history/scan.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/models/judged_as.hpp"
-#include "checker/scans/scans.hpp"
+#include "checker/schedule/read_models.hpp"
 #include "checker/textbook/textbook.hpp"
 
 namespace clio {
@@ -24,6 +25,11 @@ bool judged_for(const Model& model, const History& history) {
   return false;
 }
 
+bool has_predicate(const History& history) {
+  const auto has_one = [&](OpId op) { return history.kind(op) == Kind::scan && Scan(history, op).where != nullptr; };
+  return history.has_scans() && first_operation(history, has_one) != kNoOp;
+}
+
 }  // namespace
 
 std::string not_applicable(const History& history, const Model& model) {
@@ -34,8 +40,9 @@ std::string not_applicable(const History& history, const Model& model) {
   }
   if (textbook::is_schedule_model(model)) return textbook::not_applicable(history);
   if (model == kKafka || kafka::is_kafka(history.header())) return kafka::not_applicable(history, model);
-  if (std::string why = history.transactional() ? "" : scans::not_applicable(history, model); !why.empty()) return why;
-  if (model.change != Change::none) return asynchronous::not_applicable(history, model);
+  const bool reads_key_by_key = model.unit == Unit::operation && model != kLinearizable && model != kSequential;
+  if (reads_key_by_key && !history.transactional() && has_predicate(history)) return "it is not defined for scans with a predicate";
+  if (model.change != Change::none) return why_no_read_model(history, model);
   if (model.needs_times && !history.timed() && !history.empty()) return "the history has no times";
   const Object object = history.object();
   if (object != Object::register_ && !judged_for(model, history)) {

@@ -16,23 +16,19 @@
 #include <utility>
 
 #include "checker/applicability.hpp"
-#include "checker/asynchronous/asynchronous.hpp"
 #include "checker/budget/shared_time.hpp"
 #include "checker/engines/late_sources.hpp"
 #include "checker/explain/explain.hpp"
 #include "checker/history/as_built_in.hpp"
-#include "checker/kafka/kafka.hpp"
 #include "checker/minimise/earliest_core.hpp"
 #include "checker/models/judged_as.hpp"
 #include "checker/platform/platform.hpp"
-#include "checker/scans/scans.hpp"
 #include "checker/schedule/schedule.hpp"
 #include "checker/schedule/speculation.hpp"
 #include "checker/support/assert.hpp"
-#include "checker/textbook/textbook.hpp"
 #include "checker/validate/validate.hpp"
 #include "checker/validate/versions.hpp"
-#include "checker/views/process_views.hpp"
+#include "checker/witnesses/validated_views.hpp"
 
 namespace clio {
 namespace {
@@ -366,7 +362,8 @@ class Decisions {
   std::optional<SharedTime> shared_;
 };
 
-/// Decides the rows that judge the history as it is. Each verdict names its model.
+}  // namespace
+
 void decide_by_stages(const BaseRelations& relations, std::vector<Verdict*> verdicts, const CheckOptions& options, std::size_t at_once_max,
                       Chosen chosen) {
   for (Verdict* verdict : verdicts) {
@@ -381,48 +378,6 @@ void decide_by_stages(const BaseRelations& relations, std::vector<Verdict*> verd
   if (built_in) of_built_in.emplace(*built_in);
   preparing.reset();
   Decisions(relations.history(), of_built_in ? *of_built_in : relations, verdicts, options, at_once_max, chosen).run();
-}
-
-}  // namespace
-
-std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options,
-                                   std::size_t at_once_max, Chosen chosen) {
-  if (relations.history().has_scans()) return scans::decide(relations.history(), models, options);
-  std::vector<Verdict> verdicts(models.size());
-  std::vector<Verdict*> staged;
-  Verdict* linearizable = nullptr;
-  const auto by_offsets = [&](const Model& model) { return model == kKafka || kafka::is_kafka(relations.history().header()); };
-  for (std::size_t i = 0; i < models.size(); ++i) {
-    verdicts[i].model = models[i];
-    if (relations.history().header().version_order && !not_applicable(relations.history(), *models[i]).empty() &&
-        models[i]->change == Change::none) {
-      staged.push_back(&verdicts[i]);  // which says why
-    } else if (textbook::is_schedule_model(*models[i])) {
-      const auto recheck = [](const History& other, const Model& model, const CheckOptions& its) {
-        const Model* const one[] = {&model};
-        return std::move(decide_models(BaseRelations(other), one, its).front());
-      };
-      verdicts[i] = textbook::decide(relations.history(), *models[i], options, recheck);
-      if (options.decided) options.decided(verdicts[i]);
-    } else if (by_offsets(*models[i])) {
-      verdicts[i] = kafka::decide(relations, *models[i]);
-      if (std::optional<Counterexample>& found = verdicts[i].counterexample; found && !options.explain) {
-        found = Counterexample{.operations = found->operations, .degraded = "not explained and not validated, as requested"};
-      }
-      if (options.decided) options.decided(verdicts[i]);
-    } else if (models[i]->change == Change::none) {
-      staged.push_back(&verdicts[i]);
-    }
-    if (*models[i] == kLinearizable) linearizable = &verdicts[i];
-  }
-  if (!staged.empty()) decide_by_stages(relations, std::move(staged), options, at_once_max, chosen);
-  for (Verdict& verdict : verdicts) {
-    if (verdict.model->change == Change::none || by_offsets(*verdict.model)) continue;
-    verdict = asynchronous::decide(relations, *verdict.model, options, Path::automatic, linearizable);
-    if (options.decided) options.decided(verdict);
-    if (linearizable != nullptr) asynchronous::refute_linearizable(relations.history(), verdict, *linearizable);
-  }
-  return verdicts;
 }
 
 }  // namespace clio

@@ -6,7 +6,7 @@
 
 #include "checker/schedule/across_keys.hpp"
 #include "checker/check.hpp"
-#include "checker/schedule/decisions.hpp"
+#include "checker/dispatch/decide_models.hpp"
 #include "checker/engines/counter_bounds.hpp"
 #include "checker/engines/engine.hpp"
 #include "checker/models/judged_as.hpp"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "checker/check.hpp"
-#include "checker/schedule/decisions.hpp"
+#include "checker/dispatch/decide_models.hpp"
 #include "tests/oracle/bounds.hpp"
 #include "tests/oracle/random_history.hpp"
 #include "tests/oracle/random_transactions.hpp"

@@ -9,10 +9,10 @@
 
 #include "checker/assumptions/no_op_updates.hpp"
 #include "checker/check.hpp"
+#include "checker/dispatch/decide_models.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/models/judged_as.hpp"
-#include "checker/schedule/decisions.hpp"
 #include "tests/oracle/random_versions.hpp"
 #include "tests/oracle/reference_transactions.hpp"
 

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -162,11 +163,35 @@ TEST(Includes, OfMigrationsAreInReadersOnly) {
   EXPECT_EQ(found, readers);
 }
 
-TEST(Includes, OfTheDispatcherAreNotInItsParts) {
+/// The directories of checker, from the bottom. Each may include only those before it. checker/README.md describes them.
+const std::vector<std::string> kCheckerLayers{"support",      "platform", "graph",       "budget",    "history",  "models",   "relations",
+                                              "objects",      "validate", "engines",     "witnesses", "minimise", "causes",   "wording",
+                                              "diagnose",     "explain",  "kafka",       "textbook",  "schedule", "scans",    "measures",
+                                              "asynchronous", "dispatch", "assumptions", "check",     "views",    "outcomes", "listing"};
+
+/// The installed headers keep their paths in checker's root, so each is assigned to a layer.
+const std::map<std::string, std::string> kLayersOfRoot{{"limits.hpp", "budget"},        {"verdict.hpp", "models"},
+                                                       {"check_options.hpp", "models"}, {"applicability.hpp", "schedule"},
+                                                       {"check.hpp", "check"},          {"check.cpp", "check"}};
+
+std::size_t checker_layer_of(const fs::path& file) {
+  const std::string name = std::next(file.begin())->string();
+  const auto layer = std::ranges::find(kCheckerLayers, kLayersOfRoot.contains(name) ? kLayersOfRoot.at(name) : name);
+  EXPECT_NE(layer, kCheckerLayers.end()) << file << " is in no layer";
+  return static_cast<std::size_t>(layer - kCheckerLayers.begin());
+}
+
+TEST(Includes, PointDownInTheChecker) {
   for (const auto& [file, header] : inclusions()) {
-    const std::set<fs::path> callers{"checker", "checker/listing", "checker/outcomes", "checker/views"};
-    const bool is_part = folder_of(file) == "checker" && !callers.contains(file.parent_path());
-    EXPECT_FALSE(is_part && header == "checker/check.hpp") << file;
+    if (folder_of(file) != "checker") continue;
+    EXPECT_LE(checker_layer_of(header), checker_layer_of(file)) << file << " includes " << header;
+  }
+}
+
+TEST(Includes, OfTheValidatorAreNeitherRelationsNorObjects) {  // the engines lie above it
+  for (const auto& [file, header] : inclusions()) {
+    if (file.parent_path() != "checker/validate") continue;
+    for (const char* shared : {"checker/relations", "checker/objects", "checker/graph"}) EXPECT_NE(header.parent_path(), shared) << file;
   }
 }
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "checker/check.hpp"
-#include "checker/schedule/decisions.hpp"
+#include "checker/dispatch/decide_models.hpp"
 #include "checker/schedule/schedule.hpp"
 #include "checker/validate/validate.hpp"
 #include "tests/checker/evidence/random_evidence.hpp"

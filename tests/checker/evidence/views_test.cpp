@@ -10,7 +10,7 @@
 
 #include "checker/budget/limit_reached.hpp"
 #include "checker/check.hpp"
-#include "checker/schedule/decisions.hpp"
+#include "checker/dispatch/decide_models.hpp"
 #include "checker/validate/validate.hpp"
 #include "checker/views/process_views.hpp"
 #include "tests/oracle/random_history.hpp"

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checker/check.hpp"
+#include "checker/dispatch/decide_models.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/scans/scans.hpp"
@@ -199,7 +200,10 @@ TEST_P(RandomScans, AreJudgedAsDefinedWithAllMissesAndInRounds) {
       compare(history, together[m], holds);
       const scans::Method method = std::array{scans::Method::by_reads, scans::Method::in_rounds, scans::Method::near_obstacles,
                                               scans::Method::in_rounds, scans::Method::near_obstacles}[i % 5];
-      compare(history, scans::decide(history, std::span(&models[m], 1), {.explain = i % 4 == 1}, method).front(), holds);
+      const scans::DecideReads by_reads = [](const auto& reads, auto asked, const auto& options) {
+        return decide_models(reads, asked, options);
+      };
+      compare(history, scans::decide(history, std::span(&models[m], 1), {.explain = i % 4 == 1}, by_reads, method).front(), holds);
     }
   }
   for (const Model* model : catalogue()) {
