@@ -1,48 +1,27 @@
 // From a history to verdicts: derive the relations once, and decide the models that apply.
 //
-// schedule.cpp chooses the engines and the order of their attempts. decisions.cpp makes the attempts, has their evidence validated and
-// explained, and passes each answer on to the models that it settles (inference.cpp).
+// dispatch/ passes each model to the part that decides it, which is schedule/ for most. assumptions/ then corrects the verdicts that depend
+// on something that the history does not say.
 
 #include "checker/check.hpp"
 
 #include <algorithm>
 #include <utility>
 
+#include "checker/assumptions/assumptions.hpp"
 #include "checker/schedule/across_keys.hpp"
 #include "checker/dispatch/decide_models.hpp"
-#include "checker/assumptions/future_reads.hpp"
 #include "checker/models/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/models/needs.hpp"
-#include "checker/assumptions/unsure_cas.hpp"
-#include "checker/assumptions/no_op_updates.hpp"
 
 namespace clio {
 namespace {
 
-/// The check across keys may give up, so the violation of another model may be the only evidence against linearizable.
-void refute_by_weaker_model(const History& history, std::span<const Verdict> verdicts, Verdict& linearizable) {
-  const auto refutes = [&](const Verdict& other) {
-    const bool follows = implies_on(history, kLinearizable, *other.model, true) || implies(kStrictSerializable, *other.model);
-    return other.answer == Answer::violated && other.model->change == Change::none && follows;
-  };
-  const auto by = std::find_if(verdicts.begin(), verdicts.end(), refutes);
-  if (by == verdicts.end()) return;
-  linearizable = {.model = linearizable.model, .answer = Answer::violated, .counterexample = by->counterexample, .spent = linearizable.spent,
-                  .engine = std::string(by->model->id) + " is violated", .implied_by = by->model};
-}
-
-std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options, Chosen chosen) {
+std::vector<Verdict> decide_and_settle(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options, Chosen chosen) {
   const History& history = relations.history();
+  Assumptions assumptions(relations, options, [](const History& other, const Model& model, const CheckOptions& its) { return check(other, model, its); });
   CheckOptions own = options;
-  FutureReadCheck future_reads(relations, options);
-  const auto recheck = [](const History& other, const Model& model, const CheckOptions& its) { return check(other, model, its); };
-  versions::NoOpCheck no_ops(history, options, recheck);
-  const auto doubt = [&](Verdict& verdict) {
-    future_reads.settle(verdict);
-    no_ops.settle(verdict);
-    doubt_unsure_cas(history, verdict);
-  };
   const bool may_be_refuted = models.size() > 1 && keys_may_conflict(relations);
   const auto is_provisional = [&](const Verdict& verdict) {
     return may_be_refuted && *verdict.model == kLinearizable && verdict.applies && verdict.answer != Answer::violated;
@@ -50,15 +29,14 @@ std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::spa
   if (options.decided) {
     own.decided = [&](const Verdict& verdict) {
       if (is_provisional(verdict)) return;
-      const bool may_be_doubted = history.header().version_order || (verdict.counterexample && history.transactional());
-      if (!may_be_doubted && verdict.future_read == FutureRead::not_needed) return options.decided(verdict);
-      Verdict doubted = verdict;
-      doubt(doubted);
-      options.decided(doubted);
+      if (!assumptions.concern(verdict)) return options.decided(verdict);
+      Verdict settled = verdict;
+      assumptions.settle(settled);
+      options.decided(settled);
     };
   }
   std::vector<Verdict> verdicts = decide_models(relations, models, own, kTinyHistoryMax, chosen);
-  for (Verdict& verdict : verdicts) doubt(verdict);
+  for (Verdict& verdict : verdicts) assumptions.settle(verdict);
   for (Verdict& verdict : verdicts) {
     if (!is_provisional(verdict)) continue;
     refute_by_weaker_model(history, verdicts, verdict);
@@ -88,7 +66,7 @@ std::vector<Verdict> check(const History& history, std::span<const Model* const>
 }
 
 std::vector<Verdict> check(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options) {
-  return decide_with_doubts(relations, models, options, Chosen::by_name);
+  return decide_and_settle(relations, models, options, Chosen::by_name);
 }
 
 std::vector<Verdict> classify(const History& history, const CheckOptions& options) {
@@ -113,7 +91,7 @@ std::vector<Verdict> classify(const BaseRelations& relations, const CheckOptions
   own.decided = [&](const Verdict& verdict) {
     if (options.decided && !left_out(verdict)) options.decided(verdict);
   };
-  std::vector<Verdict> verdicts = decide_with_doubts(relations, models, own, Chosen::by_classification);
+  std::vector<Verdict> verdicts = decide_and_settle(relations, models, own, Chosen::by_classification);
   std::erase_if(verdicts, left_out);
   return verdicts;
 }

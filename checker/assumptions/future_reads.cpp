@@ -56,47 +56,27 @@ Verdict FutureReadCheck::decide(const Model& model, const Limits& limits) try {
   return {.reason = error.what()};
 }
 
-Verdict FutureReadCheck::without_future_reads(const Verdict& verdict) {
+std::optional<Alternative> FutureReadCheck::without_future_reads(const Verdict& pass) {
   const History& history = relations_.history();
   const Inference inference(relations_);
   for (const Verdict& known : known_) {
-    if (*known.model == *verdict.model || !reads_have_sources(history.object())) return known;
+    if (!reads_have_sources(history.object())) return Alternative{known};
     if (history.has_scans()) continue;
-    if (known.answer == Answer::satisfied && inference.proves(*known.model, *verdict.model)) return known;
-    if (known.answer == Answer::violated && inference.refutes(*known.model, *verdict.model)) return known;
+    if (known.answer == Answer::satisfied && inference.proves(*known.model, *pass.model)) return Alternative{known};
+    if (known.answer == Answer::violated && inference.refutes(*known.model, *pass.model)) return Alternative{known};
   }
   Limits limits = options_.limits;
   if (options_.future_reads == FutureReads::told) {
-    spare_time_ = std::max<std::chrono::nanoseconds>(spare_time_ + 2 * verdict.spent, std::chrono::milliseconds(100));
+    spare_time_ = std::max<std::chrono::nanoseconds>(spare_time_ + 2 * pass.spent, std::chrono::milliseconds(100));
     limits = limits.at_most(spare_time_);
     limits.explain_time = limits.time;
   }
   const Budget::Clock::time_point start = Budget::Clock::now();
-  Verdict& found = known_.emplace_back(decide(*verdict.model, limits));
-  found.model = verdict.model;
+  Verdict& found = known_.emplace_back(decide(*pass.model, limits));
+  found.model = pass.model;
   found.spent = Budget::Clock::now() - start;
   spare_time_ -= found.spent;
-  return found;
-}
-
-void FutureReadCheck::settle(Verdict& verdict) {
-  if (verdict.answer != Answer::satisfied || verdict.future_read != FutureRead::undecided) return;
-  Verdict strict = without_future_reads(verdict);
-  if (*strict.model == *verdict.model) verdict.spent += strict.spent;
-  if (strict.answer == Answer::satisfied) {
-    verdict.future_read = FutureRead::not_needed;
-    return;
-  }
-  if (strict.answer == Answer::violated) verdict.future_read = FutureRead::needed;
-  if (options_.future_reads == FutureReads::told) {
-    verdict.without_future_reads = std::move(strict.counterexample);
-    return;
-  }
-  strict.model = verdict.model;
-  strict.spent = verdict.spent;
-  strict.future_read = verdict.future_read;
-  strict.implied_by = nullptr;
-  verdict = std::move(strict);
+  return Alternative{found};
 }
 
 }  // namespace clio

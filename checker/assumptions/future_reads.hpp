@@ -4,24 +4,21 @@
 #include <optional>
 #include <vector>
 
-#include "checker/check_options.hpp"
+#include "checker/assumptions/alternative.hpp"
 #include "checker/relations/base_relations.hpp"
 
 namespace clio {
 
-/// Detects satisfied verdicts that depend on a read from the future: a read of a write that was called after the read had returned
+/// Decides models without reads from the future. That is a read of a write that was called after the read had returned
 /// (docs/semantics.md, "Reads from the future"). Lifetime: borrows its arguments.
 class FutureReadCheck {
  public:
   FutureReadCheck(const BaseRelations& relations, const CheckOptions& options) : relations_(relations), options_(options) {}
 
-  /// Rechecks a verdict from decide_models() that may rely on a read from the future, and updates it as CheckOptions::future_reads
-  /// specifies. Results are cached, so each model is rechecked at most once.
-  void settle(Verdict& verdict);
+  /// Returns the verdict that results when reads from the future are forbidden. It may be that of another model, which implies it.
+  [[nodiscard]] std::optional<Alternative> without_future_reads(const Verdict& pass);
 
  private:
-  /// Returns the verdict that results when reads from the future are forbidden.
-  [[nodiscard]] Verdict without_future_reads(const Verdict& verdict);
   [[nodiscard]] Verdict decide(const Model& model, const Limits& limits);
 
   const BaseRelations& relations_;

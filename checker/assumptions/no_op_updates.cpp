@@ -149,15 +149,13 @@ History with_versions_of_late_reads(const History& history) {
   return changed_view(history, {.flags = std::move(flags)}, history.header().clock_uncertainty);
 }
 
-CheckOptions NoOpCheck::options_of_recheck() const {
-  Limits limits = options_.limits;
-  if (shared_) limits.time = shared_->left() / 4;
-  return {.limits = limits, .explain = options_.explain, .keep_witnesses = false, .future_reads = options_.future_reads};
-}
+bool VersionChecks::is_only_one_with_version(OpId update) const { return of_update(history_, update) && !shares_version_[index(update)]; }
 
-bool NoOpCheck::is_only_one_with_version(OpId update) const { return of_update(history_, update) && !shares_version_[index(update)]; }
-
-std::vector<OpId> NoOpCheck::possible_no_ops(const std::vector<OpId>& operations) const {
+std::vector<OpId> VersionChecks::possible_no_ops(const std::vector<OpId>& operations) {
+  if (shares_version_.empty()) {
+    shares_version_ = updates_with_shared_versions(history_);
+    repeats_value_ = updates_that_repeat_a_value(history_);
+  }
   std::map<KeyValue, int> writes;
   std::vector<OpId> found;
   for (const OpId op : operations) {
@@ -187,7 +185,7 @@ std::vector<OpId> NoOpCheck::possible_no_ops(const std::vector<OpId>& operations
 }
 
 /// Returns the violation if it remains on its keys when the possible no-ops time out. Each new counterexample may bring further no-ops.
-std::optional<Verdict> NoOpCheck::with_optional_no_ops(const Verdict& violation, std::vector<OpId> no_ops) const {
+std::optional<Verdict> VersionChecks::with_optional_no_ops(const Verdict& violation, std::vector<OpId> no_ops) {
   const std::vector<OpId> operations = operations_on_keys_of(history_, violation.counterexample->operations);
   std::set<KeyValue> values;
   while (true) {
@@ -196,7 +194,7 @@ std::optional<Verdict> NoOpCheck::with_optional_no_ops(const Verdict& violation,
     std::vector<OpId> optional = possible_no_ops(operations);
     std::erase_if(optional, has_other_value);
     const SubHistory part = with_optional_updates(history_, operations, optional);
-    const Verdict relaxed = check_(part.history, *violation.model, options_of_recheck());
+    const Verdict relaxed = recheck_(part.history, *violation.model);
     if (!relaxed.counterexample) return std::nullopt;
     const std::vector<OpId> remaining = in_whole(part, relaxed.counterexample->operations);
     no_ops = possible_no_ops(remaining);
@@ -204,81 +202,51 @@ std::optional<Verdict> NoOpCheck::with_optional_no_ops(const Verdict& violation,
   }
 }
 
-Verdict NoOpCheck::recheck(const Verdict& violation, const History& relaxed, const std::string& doubt) const {
-  Verdict other = check_(relaxed, *violation.model, options_of_recheck());
-  other.spent += violation.spent;
-  if (other.answer == Answer::violated) return other;
-  return {.model = violation.model,
-          .reason = "the verdict depends on " + doubt + ", or check the values alone, without the version order",
-          .spent = other.spent,
-          .engine = kDependsOnNoOps};
+Alternative VersionChecks::on(const History& relaxed, const Verdict& violation, const std::string& doubt) const {
+  return {.verdict = recheck_(relaxed, *violation.model),
+          .doubt = "the verdict depends on " + doubt + ", or check the values alone, without the version order",
+          .method = kDependsOnNoOps};
 }
 
-std::optional<Verdict> NoOpCheck::reconsidered(const Verdict& violation) const {
+Alternative VersionChecks::without_read_versions(const Verdict& violation, const std::string& doubt) {
+  return on(with_ambiguous_reads(history_, possible_no_ops(all_operations(history_))), violation,
+            doubt + ". Record the version of each update");
+}
+
+std::optional<Alternative> VersionChecks::with_restarts(const Verdict& violation) {
+  if (may_restart_.empty()) may_restart_ = keys_that_may_restart(history_);
+  const OpId op = first_after_restart(history_, may_restart_, violation.counterexample->operations);
+  if (op == kNoOp) return std::nullopt;
+  return on(without_versions_of(history_, may_restart_), violation,
+            "whether a key's version restarts after a delete" + such_as(history_, op) +
+                ". Record a version that never restarts, such as etcd's mod_revision");
+}
+
+std::optional<Alternative> VersionChecks::with_own_versions(const Verdict& violation) {
   const std::vector<OpId>& operations = violation.counterexample->operations;
-  if (const OpId op = first_after_restart(history_, may_restart_, operations); op != kNoOp) {
-    return recheck(violation, without_versions_of(history_, may_restart_),
-                   "whether a key's version restarts after a delete" + such_as(history_, op) +
-                       ". Record a version that never restarts, such as etcd's mod_revision");
-  }
-  const auto without_read_versions = [&](const std::string& doubt) {
-    return recheck(violation, with_ambiguous_reads(history_, possible_no_ops(all_operations(history_))),
-                   doubt + ". Record the version of each update");
-  };
   const auto read = std::find_if(operations.begin(), operations.end(), [&](OpId op) { return may_have_own_version(history_, op); });
-  if (read != operations.end())
-    return without_read_versions("whether a read" + such_as(history_, *read) + " reports the version that its own transaction created");
+  if (read == operations.end()) return std::nullopt;
+  return without_read_versions(violation,
+                               "whether a read" + such_as(history_, *read) + " reports the version that its own transaction created");
+}
 
-  const std::vector<OpId> no_ops = possible_no_ops(operations);
+std::optional<Alternative> VersionChecks::with_no_ops(const Verdict& violation) {
+  const std::vector<OpId> no_ops = possible_no_ops(violation.counterexample->operations);
   if (no_ops.empty()) return std::nullopt;
-  if (!history_.transactional()) {  // a single write of a transaction cannot time out
-    if (std::optional<Verdict> remaining = with_optional_no_ops(violation, no_ops)) return remaining;
+  // A single write of a transaction cannot time out.
+  if (std::optional<Verdict> remaining = history_.transactional() ? std::nullopt : with_optional_no_ops(violation, no_ops)) {
+    remaining->spent = {};  // it is added to that of the violation
+    return Alternative{*std::move(remaining)};
   }
-  return without_read_versions("whether an update that repeats its key's value" + such_as(history_, no_ops.back()) +
-                               " created a new version");
+  return without_read_versions(
+      violation, "whether an update that repeats its key's value" + such_as(history_, no_ops.back()) + " created a new version");
 }
 
-const Verdict* NoOpCheck::known_for(const Model& model) const {
-  const auto known = std::find_if(rechecked_.begin(), rechecked_.end(), [&](const Verdict& other) { return *other.model == model; });
-  return known == rechecked_.end() ? nullptr : &*known;
-}
-
-void NoOpCheck::settle_violation(Verdict& violation) {
-  if (shares_version_.empty()) {
-    shares_version_ = updates_with_shared_versions(history_);
-    repeats_value_ = updates_that_repeat_a_value(history_);
-    may_restart_ = keys_that_may_restart(history_);
-  }
-  if (const Verdict* const known = known_for(*violation.model)) {
-    violation = *known;
-  } else if (std::optional<Verdict> other = reconsidered(violation)) {
-    violation = rechecked_.emplace_back(*std::move(other));
-  }
-}
-
-void NoOpCheck::settle_pass(Verdict& pass) {
-  if (!needs_late_versions_) {
-    const Model& strongest = history_.transactional() ? kStrictSerializable : kLinearizable;
-    const CheckOptions options{.limits = options_.limits, .explain = false, .keep_witnesses = false};
-    needs_late_versions_ = has_late_reads(history_) && check_(history_, strongest, options).answer != Answer::satisfied;
-  }
-  if (!*needs_late_versions_) return;
-  const Verdict* strict = known_for(*pass.model);
-  if (strict == nullptr)
-    strict = &rechecked_.emplace_back(check_(with_versions_of_late_reads(history_), *pass.model, options_of_recheck()));
-  if (strict->answer != Answer::satisfied) pass = *strict;
-}
-
-void NoOpCheck::settle(Verdict& verdict) {
-  if (!history_.header().version_order) return;
-  const bool is_strongest = *verdict.model == kLinearizable || *verdict.model == kStrictSerializable;
-  if (verdict.counterexample) {
-    settle_violation(verdict);
-  } else if (verdict.answer == Answer::satisfied && !is_strongest) {
-    settle_pass(verdict);
-  }
-  const bool hurries = options_.hurries_after_violation && !options_.limits.time;
-  if (hurries && !shared_ && verdict.answer == Answer::violated) shared_.emplace(history_.size());
+std::optional<Alternative> VersionChecks::with_late_versions(const Verdict& pass) {
+  const Model& strongest = history_.transactional() ? kStrictSerializable : kLinearizable;
+  if (!needs_late_versions_) needs_late_versions_ = has_late_reads(history_) && !recheck_.satisfies(history_, strongest);
+  if (!*needs_late_versions_) return std::nullopt;
+  return Alternative{recheck_(with_versions_of_late_reads(history_), *pass.model)};
 }
 
 }  // namespace clio::versions

@@ -59,9 +59,8 @@ bool has_hidden_source(const History& history, std::span<const OpId> operations)
 
 }  // namespace
 
-void doubt_unsure_cas(const History& history, Verdict& verdict) {
-  if (!history.transactional() || !verdict.counterexample) return;
-  const std::span<const OpId> operations = verdict.counterexample->operations;
+std::optional<Alternative> with_failed_cas(const History& history, const Verdict& violation) {
+  const std::span<const OpId> operations = violation.counterexample->operations;
   const auto is_unsure = [&](OpId cas) {
     if (!is_timed_out_cas(history, cas)) return false;
     const auto writes_beside_it = [&](OpId op) {
@@ -69,12 +68,11 @@ void doubt_unsure_cas(const History& history, Verdict& verdict) {
     };
     return std::any_of(operations.begin(), operations.end(), writes_beside_it) && !has_surely_written(history, operations, cas);
   };
-  if (std::none_of(operations.begin(), operations.end(), is_unsure) && !has_hidden_source(history, operations)) return;
-  verdict = {.model = verdict.model,
-             .reason =
-                 "a timed-out transaction contains a compare-and-set, and the model is violated if that operation succeeded. If you know "
-                 "the outcome, record a successful compare-and-set as a write, or omit a failed one",
-             .spent = verdict.spent};
+  if (std::none_of(operations.begin(), operations.end(), is_unsure) && !has_hidden_source(history, operations)) return std::nullopt;
+  return Alternative{
+      .doubt =
+          "a timed-out transaction contains a compare-and-set, and the model is violated if that operation succeeded. If you know "
+          "the outcome, record a successful compare-and-set as a write, or omit a failed one"};
 }
 
 }  // namespace clio

@@ -29,6 +29,7 @@
 #include "checker/engines/transactional/guesses.hpp"
 #include "checker/graph/graph.hpp"
 #include "checker/minimise/removal.hpp"
+#include "checker/models/judged_as.hpp"
 #include "checker/objects/object_state.hpp"
 #include "checker/schedule/inference.hpp"
 #include "checker/support/sort_and_unique.hpp"
@@ -352,6 +353,21 @@ Finding check_across_keys(const BaseRelations& relations, Finding by_key, Budget
   if (whole.answer == Answer::satisfied) return by_key;
   if (whole.answer == Answer::violated) return whole;
   return Finding::unknown(std::move(whole.engine), budget.spent_now() ? budget.reason() : kNotMerged);
+}
+
+void refute_by_weaker_model(const History& history, std::span<const Verdict> verdicts, Verdict& linearizable) {
+  const auto refutes = [&](const Verdict& other) {
+    const bool follows = implies_on(history, kLinearizable, *other.model, true) || implies(kStrictSerializable, *other.model);
+    return other.answer == Answer::violated && other.model->change == Change::none && follows;
+  };
+  const auto by = std::find_if(verdicts.begin(), verdicts.end(), refutes);
+  if (by == verdicts.end()) return;
+  linearizable = {.model = linearizable.model,
+                  .answer = Answer::violated,
+                  .counterexample = by->counterexample,
+                  .spent = linearizable.spent,
+                  .engine = std::string(by->model->id) + " is violated",
+                  .implied_by = by->model};
 }
 
 }  // namespace clio
