@@ -81,10 +81,6 @@ ReadCause Causes::of(OpId read, const Model& model, std::span<const OpId> counte
   return {diagnose(own, model, counterexample).code, own.update};
 }
 
-Diagnosis Causes::diagnose(OpId read, const Model& model, std::span<const OpId> counterexample) const {
-  return diagnose(missed_update(history_, read, model, counterexample), model, counterexample);
-}
-
 Diagnosis Causes::diagnose(const MissedUpdate& own, const Model& model, std::span<const OpId> counterexample) const {
   if (history_.node_count() == 0 || (is_observer(history_, own.read) && sightings_.is_from_nowhere(own.read))) return {.missed = own};
   Diagnosis found = diagnose(own);

@@ -47,14 +47,13 @@ class Causes {
 
   /// `counterexample` is sorted, contains `read` and violates `model`. If `read` is an update, the cause is that of a read among them.
   [[nodiscard]] ReadCause of(OpId read, const Model& model, std::span<const OpId> counterexample) const;
-  /// The same cause, with its evidence.
-  [[nodiscard]] Diagnosis diagnose(OpId read, const Model& model, std::span<const OpId> counterexample) const;
+  /// The cause of a miss, with its evidence. If the read's node was up to date, it is the cause of another read in `counterexample`.
+  [[nodiscard]] Diagnosis diagnose(const MissedUpdate& own, const Model& model, std::span<const OpId> counterexample) const;
 
   /// The acknowledged updates that a failover provably lost, sorted. This includes those that later writes overwrote.
   [[nodiscard]] std::vector<OpId> lost_in_failovers() const;
 
  private:
-  [[nodiscard]] Diagnosis diagnose(const MissedUpdate& own, const Model& model, std::span<const OpId> counterexample) const;
   [[nodiscard]] Diagnosis diagnose(const MissedUpdate& missed) const;
   [[nodiscard]] ReplicaState state_by_history(const MissedUpdate& missed) const;
   [[nodiscard]] ReplicaState state_by_trace(const MissedUpdate& missed) const;

@@ -32,12 +32,13 @@ class MissSearch {
     if (model.extends != Base::real_time && model.extends != Base::causal_and_real_time) mark_past_of_client();
   }
 
-  [[nodiscard]] MissedUpdate best() const {
+  /// Prefers the updates that the explanation names. `shown` is sorted.
+  [[nodiscard]] MissedUpdate best(std::span<const OpId> shown = {}) const {
     const Observation observation(history_, read_);
     const std::vector<Observation> others = other_observations();
     const std::map<ValueId, OpId> latest = latest_of_each_element();
     MissedUpdate missed{.read = read_};
-    std::tuple<bool, bool, bool, bool> best_rank;
+    std::tuple<bool, bool, bool, bool, bool> best_rank;
     for (std::size_t i = 0; i < operations_.size(); ++i) {
       const OpId update = operations_[i];
       if (!observation.lacks(update) || link_[i] == read_ || in_real_time_order(history_, read_, update)) continue;
@@ -46,7 +47,8 @@ class MissSearch {
       const bool is_linked = link_[i] != kNoOp, is_due = is_due_in_real_time(update);
       const bool is_seen = std::any_of(others.begin(), others.end(), [&](const Observation& other) { return other.shows(update); });
       if (!is_linked && !is_seen && !is_due) continue;
-      const std::tuple rank(is_linked, is_seen && history_.object() == Object::register_,
+      const std::tuple rank(std::binary_search(shown.begin(), shown.end(), update), is_linked,
+                            is_seen && history_.object() == Object::register_,
                             source_ != kNoOp && in_real_time_order(history_, source_, update), is_due);
       const bool is_better =
           missed.update == kNoOp || rank > best_rank || (rank == best_rank && earlier_in_program(history_, missed.update, update));
@@ -185,6 +187,21 @@ Observation::Effect Observation::effect_of(OpId update) const {
 MissedUpdate missed_update(const History& history, OpId read, const Model& model, std::span<const OpId> counterexample) {
   if (!is_observer(history, read)) return {.read = read};
   return MissSearch(history, read, model, counterexample).best();
+}
+
+MissedUpdate missed_update(const History& history, const Model& model, const Counterexample& counterexample) {
+  const OpId blamed = counterexample.blamed;
+  const std::vector<OpId>& shown = counterexample.shown;
+  if (blamed == kNoOp) return {};
+  if (is_observer(history, blamed)) {  // a collection can lack many updates, but a register needs the whole chain
+    return MissSearch(history, blamed, model, history.object() == Object::register_ ? counterexample.operations : shown).best(shown);
+  }
+  if (!is_replicated_update(history, blamed)) return {.read = blamed};
+  const auto misses_it = [&](OpId op) {
+    return is_observer(history, op) && in_real_time_order(history, blamed, op) && Observation(history, op).lacks(blamed);
+  };
+  const auto first = std::find_if(shown.begin(), shown.end(), misses_it);
+  return {.read = first == shown.end() ? kNoOp : *first, .update = blamed};
 }
 
 }  // namespace clio

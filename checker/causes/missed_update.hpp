@@ -5,6 +5,7 @@
 
 #include "checker/history/history.hpp"
 #include "checker/models/catalogue.hpp"
+#include "checker/verdict.hpp"
 
 namespace clio {
 
@@ -45,5 +46,9 @@ struct MissedUpdate {
 
 /// Chooses among the updates of a counterexample, which need not be minimal. Cost: O(k log k) for k operations.
 [[nodiscard]] MissedUpdate missed_update(const History& history, OpId read, const Model& model, std::span<const OpId> counterexample);
+
+/// Returns the read and the update that an explained counterexample is about. Its cause and every report take them from here. If the
+/// explanation blames a lost update, `read` is the first read that lacks it, or kNoOp.
+[[nodiscard]] MissedUpdate missed_update(const History& history, const Model& model, const Counterexample& counterexample);
 
 }  // namespace clio

@@ -87,9 +87,10 @@ class CauseSentence {
 Diagnosis add_cause(const History& history, const Model& model, Counterexample& counterexample, const ReplicaEvents* events) {
   const bool has_story = counterexample.blamed != kNoOp;
   if (history.node_count() == 0 || !has_story || !is_about_missed_updates(counterexample.anomaly)) return {};
-  // A collection can lack many updates, and the cause must be about the one that the explanation names.
-  const std::vector<OpId>& operations = history.object() == Object::register_ ? counterexample.operations : counterexample.shown;
-  Diagnosis diagnosis = Causes(history, events).diagnose(counterexample.blamed, model, operations);
+  MissedUpdate missed = missed_update(history, model, counterexample);
+  if (missed.read == kNoOp) missed = {.read = counterexample.blamed};
+  const std::vector<OpId>& others = history.object() == Object::register_ ? counterexample.operations : counterexample.shown;
+  Diagnosis diagnosis = Causes(history, events).diagnose(missed, model, others);
   counterexample.cause_code = diagnosis.code;
   counterexample.cause.reset();
   if (diagnosis.code != CauseCode::unknown)

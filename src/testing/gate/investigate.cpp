@@ -386,7 +386,8 @@ class Investigation {
       for (const OpId op : counterexample->operations) failed_at = std::max(failed_at, small_history_->status(op) == Status::unknown ? small_history_->call(op) : small_history_->response(op));
     }
     if (kept_.usual != nullptr) kept_.usual->mark_others(*trace);
-    add_clues(course_, *trace, clues_of(*small_history_, counterexample, *trace, needed_));
+    const MissedUpdate missed = counterexample == nullptr ? MissedUpdate() : missed_update(*small_history_, *about_, *counterexample);
+    add_clues(course_, *trace, clues_of(*small_history_, counterexample, missed, *trace, needed_));
     add_losses(course_, *trace, failed_at);
   }
 

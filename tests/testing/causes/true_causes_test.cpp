@@ -74,7 +74,8 @@ store::RunConfig faulty_run(const store::Entry& protocol, const store::Mutant* m
 class JudgedCauses {
  public:
   JudgedCauses(const store::RunConfig& config, const History& history)
-      : run_(store::simulate(config)),
+      : history_(history),
+        run_(store::simulate(config)),
         truth_(config, run_),
         where_("seed " + std::to_string(config.seed)),
         events_(replica_events_in(run::json_lines(run_.trace), history)),
@@ -83,8 +84,9 @@ class JudgedCauses {
 
   void add(const AnomalyList& list, CauseTables& tables) const {
     for (const AnomalousOperation& one : list.operations) {
-      const Diagnosis traced = by_trace_.diagnose(one.op, *list.model, one.counterexample);
-      const Diagnosis untraced = by_history_.diagnose(one.op, *list.model, one.counterexample);
+      const MissedUpdate own = missed_update(history_, one.op, *list.model, one.counterexample);
+      const Diagnosis traced = by_trace_.diagnose(own, *list.model, one.counterexample);
+      const Diagnosis untraced = by_history_.diagnose(own, *list.model, one.counterexample);
       const OpId missed = by_history_.of(one.op, *list.model, one.counterexample).missed;
       const std::string where = where_ + ", " + std::string(list.model->id) + ", operation " + std::to_string(index(one.op)) + ", missed " +
                                 std::to_string(index(missed));
@@ -117,6 +119,7 @@ class JudgedCauses {
     return truth_.cause(index(missed.read), index(missed.update), related);
   }
 
+  const History& history_;
   store::RunResult run_;
   StoreTruth truth_;
   std::string where_;

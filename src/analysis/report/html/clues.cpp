@@ -6,7 +6,6 @@
 #include <string_view>
 #include <tuple>
 
-#include "checker/history/updates.hpp"
 #include "src/support/text/line_words.hpp"
 #include "src/support/text/numbered_lines.hpp"
 
@@ -21,15 +20,6 @@ std::size_t occurrences(std::string_view line, std::string_view word) {
   std::size_t count = 0;
   for (LineWords words(line); words.next();) count += words.word() == word ? 1U : 0U;
   return count;
-}
-
-OpId missed_update(const History& history, OpId blamed, const std::vector<OpId>& updates) {
-  OpId missed = kNoOp;
-  for (const OpId update : updates) {
-    const bool is_later = missed == kNoOp || (missed != blamed && history.call(update) > history.call(missed));
-    if (history.status(update) == Status::ok && is_later) missed = update;
-  }
-  return missed;
 }
 
 /// Among equally frequent messages, a heartbeat is the least telling, and the last one the most.
@@ -108,7 +98,8 @@ std::optional<Clues::Restart> restart_at(const Trace& trace, const ProvenFaults:
 
 }  // namespace
 
-Clues clues_of(const History& history, const Counterexample* counterexample, const Trace& trace, const ProvenFaults& needed) {
+Clues clues_of(const History& history, const Counterexample* counterexample, const MissedUpdate& missed, const Trace& trace,
+               const ProvenFaults& needed) {
   Clues clues{.disagreements = trace.disagreements, .struck = struck_messages(trace, needed.messages)};
   const bool has_all_logs =
       std::none_of(trace.gaps.begin(), trace.gaps.end(), [](const Trace::Gap& gap) { return gap.part == Trace::Part::logs; });
@@ -118,8 +109,7 @@ Clues clues_of(const History& history, const Counterexample* counterexample, con
   }
   if (counterexample == nullptr) return clues;
   clues.followed = follow_values(history, *counterexample, trace);
-  clues.missed = missed_update(history, counterexample->blamed, clues.followed.updates);
-  for (const OpId op : {clues.missed, first_wrong_read(history, *counterexample)}) {
+  for (const OpId op : {missed.update, missed.read}) {
     if (const std::optional<Trace::Reply> reply = reply_to(history, trace, op))
       clues.receipts.push_back(receipt_of(history, trace, op, *reply));
   }
@@ -127,19 +117,6 @@ Clues clues_of(const History& history, const Counterexample* counterexample, con
       clues.disagreements.empty() ? disagreement_on_value(trace, clues.followed) : std::nullopt;
   if (on_value) clues.disagreements.push_back(*on_value);
   return clues;
-}
-
-OpId first_wrong_read(const History& history, const Counterexample& example) {
-  if (example.blamed == kNoOp || !tries_to_update(history, example.blamed)) return example.blamed;
-  const Value lost = history.value_at(history.value(example.blamed));
-  for (const OpId op : example.shown) {
-    if (history.kind(op) != Kind::read || history.key(op) != history.key(example.blamed)) continue;
-    const Value found = history.value_at(history.value(op));
-    const bool has_it =
-        found == lost || (found.as_array() != nullptr && std::count(found.as_array()->begin(), found.as_array()->end(), lost) > 0);
-    if (!has_it && history.call(op) > history.response(example.blamed)) return op;
-  }
-  return kNoOp;
 }
 
 std::optional<Trace::Reply> reply_to(const History& history, const Trace& trace, OpId op) {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "checker/causes/missed_update.hpp"
 #include "src/analysis/report/html/followed_values.hpp"
 #include "src/analysis/report/html/struck_messages.hpp"
 
@@ -41,7 +42,6 @@ struct Clues {
   };
 
   FollowedValues followed;
-  OpId missed = kNoOp;            ///< the blamed update, or else the last acknowledged one that is followed
   std::vector<Receipt> receipts;  ///< of the missed update and the wrong read
   std::vector<Trace::Disagreement> disagreements;
   std::vector<Restart> restarts;
@@ -49,10 +49,9 @@ struct Clues {
 };
 
 /// `counterexample` is null if the failure violates no model. Cost: O(n log n) in the history and the trace.
-[[nodiscard]] Clues clues_of(const History& history, const Counterexample* counterexample, const Trace& trace, const ProvenFaults& needed);
+[[nodiscard]] Clues clues_of(const History& history, const Counterexample* counterexample, const MissedUpdate& missed, const Trace& trace,
+                             const ProvenFaults& needed);
 
-/// Returns the blamed read, or else the first one that misses the blamed update, or kNoOp.
-[[nodiscard]] OpId first_wrong_read(const History& history, const Counterexample& example);
 /// Returns nothing if `op` is kNoOp, or if the trace lacks its response or some messages of its time.
 [[nodiscard]] std::optional<Trace::Reply> reply_to(const History& history, const Trace& trace, OpId op);
 

@@ -23,7 +23,7 @@ struct StoryFailure {
   std::optional<Time> row_at = {};      ///< if it needs a row of its own
   Time showed_at = kNever;
   const Counterexample* counterexample = nullptr;
-  OpId wrong_read = kNoOp;
+  MissedUpdate missed = {};
   const Model* claimed = nullptr;  ///< the violated model, if the store claims to satisfy it
 };
 
@@ -80,12 +80,12 @@ class StoryTeller {
                          .showed_at = trace_.from,
                          .counterexample = &example,
                          .claimed = claimed};
-    failure.wrong_read = first_wrong_read(history_, example);
-    for (const OpId first : {failure.wrong_read, example.blamed})
+    failure.missed = missed_update(history_, *violation.headline, example);
+    for (const OpId first : {failure.missed.read, example.blamed})
       std::stable_partition(failure.operations.begin(), failure.operations.end(), [&](OpId op) { return op == first; });
     for (const OpId op : failure.operations)
       failure.showed_at = std::max(failure.showed_at, history_.response(op) == kNever ? history_.call(op) : history_.response(op));
-    if (failure.wrong_read != kNoOp && failure.wrong_read != example.blamed) failure.showed_at = history_.response(failure.wrong_read);
+    if (failure.missed.read != kNoOp && failure.missed.read != example.blamed) failure.showed_at = history_.response(failure.missed.read);
     return failure;
   }
 
@@ -152,8 +152,8 @@ class StoryTeller {
       const bool is_loss = (is(note, "power-failed") && note.text != 0) || is(note, "damaged");
       if (is_loss && note.at < failure.showed_at) story["before"].push_back(note.line);
     }
-    const Clues clues = clues_of(history_, failure.counterexample, trace_, extras_.needed);
-    const OpId missed = clues.missed;
+    const Clues clues = clues_of(history_, failure.counterexample, failure.missed, trace_, extras_.needed);
+    const OpId missed = failure.missed.update;
     add_clues(clues, story);
     if (!clues.followed.remark.empty()) failure.text += " " + clues.followed.remark;
     for (const OpId update : clues.followed.updates) {
@@ -164,12 +164,12 @@ class StoryTeller {
     const std::optional<Trace::Reply> acknowledged = reply_to(history_, trace_, missed);
     if (acknowledged && forbids_early_acknowledgement(failure.claimed) && is_unconfirmed(*acknowledged, missed))
       story["unconfirmed"] = {{"operation", missed}, {"node", acknowledged->node}};
-    if (missed != kNoOp && failure.wrong_read != kNoOp) story["missing"] = place_of_missing(missed, failure.wrong_read);
+    if (missed != kNoOp && failure.missed.read != kNoOp) story["missing"] = place_of_missing(missed, failure.missed.read);
     for (std::size_t i = 0; i < std::min(failure.operations.size(), kAnswersMax); ++i) {
       const std::optional<Trace::Reply> reply = reply_to(history_, trace_, failure.operations[i]);
       if (!reply) continue;
       story["answers"].push_back(known_at(*reply, failure.operations[i]));
-      if (!acknowledged || failure.operations[i] != failure.wrong_read) continue;
+      if (!acknowledged || failure.operations[i] != failure.missed.read) continue;
       story["answers"].back()["catchUp"] = {
           {"operation", missed}, {"node", acknowledged->node}, {"lines", catching_up(*acknowledged, *reply)}};
     }
