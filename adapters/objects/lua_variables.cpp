@@ -5,7 +5,7 @@
 // Tested by tests/store/script_errors_test.cpp.
 #include "adapters/objects/lua_variables.hpp"
 
-#include <cstring>
+#include <bit>
 #include <functional>
 #include <lua.hpp>
 #include <string_view>
@@ -18,19 +18,12 @@ std::uint64_t mixed_bits(std::uint64_t bits) {
   return bits ^ (bits >> 29);
 }
 
-/// Emscripten's standard library has no std::bit_cast.
-std::uint64_t bits_of_number(double number) {
-  std::uint64_t bits = 0;
-  std::memcpy(&bits, &number, sizeof bits);
-  return bits;
-}
-
 std::uint64_t bits_of_value(lua_State* state, int index) {
   const std::hash<std::string_view> hash;
   switch (lua_type(state, index)) {
     case LUA_TBOOLEAN: return static_cast<std::uint64_t>(lua_toboolean(state, index));
     case LUA_TNUMBER:
-      return bits_of_number(lua_tonumber(state, index)) + mixed_bits(static_cast<std::uint64_t>(lua_tointeger(state, index)));
+      return std::bit_cast<std::uint64_t>(lua_tonumber(state, index)) + mixed_bits(static_cast<std::uint64_t>(lua_tointeger(state, index)));
     case LUA_TSTRING: return hash({lua_tostring(state, index), static_cast<std::size_t>(lua_rawlen(state, index))});
     case LUA_TUSERDATA:
       return hash({static_cast<const char*>(lua_touserdata(state, index)), static_cast<std::size_t>(lua_rawlen(state, index))});

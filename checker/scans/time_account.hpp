@@ -1,12 +1,11 @@
 #pragma once
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <cstdint>
-#include <cstdio>
 #include <optional>
 
+#include "checker/budget/time_limit_reason.hpp"
 #include "checker/limits.hpp"
 #include "checker/verdict.hpp"
 
@@ -51,9 +50,7 @@ class TimeAccount {
     if (shared_)
       return {.reason = "a short default time limit was reached; select this model with -m to check it without that limit",
               .limit = SpentLimit{.time = std::chrono::ceil<std::chrono::seconds>(*shared_)}};
-    std::array<char, 64> reason{};
-    std::snprintf(reason.data(), reason.size(), "the time limit of %g s was reached", std::chrono::duration<double>(*limits_.time).count());
-    return {.reason = reason.data(), .limit = SpentLimit{.time = *limits_.time}};
+    return {.reason = time_limit_reason(*limits_.time), .limit = SpentLimit{.time = *limits_.time}};
   }
 
  private:

@@ -9,7 +9,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <new>
 #include <optional>
 #include <string>
@@ -17,6 +16,7 @@
 
 #include "checker/applicability.hpp"
 #include "checker/budget/shared_time.hpp"
+#include "checker/budget/time_limit_reason.hpp"
 #include "checker/engines/late_sources.hpp"
 #include "checker/explain/explain.hpp"
 #include "checker/history/as_built_in.hpp"
@@ -195,9 +195,7 @@ class Decisions {
       return true;
     }
     if (!limits.time || verdict.spent < *limits.time) return false;
-    char text[64];
-    (void)std::snprintf(text, sizeof text, "the time limit of %g s was reached", std::chrono::duration<double>(*limits.time).count());
-    finding.reason = text;
+    finding.reason = time_limit_reason(*limits.time);
     finding.limit = SpentLimit{.kind = SpentLimit::Kind::time, .time = *limits.time};
     return true;
   }

@@ -1,7 +1,6 @@
 #pragma once
 
-#include <array>
-#include <cstdio>
+#include <format>
 #include <string>
 #include <string_view>
 
@@ -17,11 +16,7 @@ class RunningDigest {
 
   void add(std::string_view bytes) { XXH3_64bits_update(&state_, bytes.data(), bytes.size()); }
   /// Returns the digest of the bytes so far, as 16 hexadecimal digits. More bytes may be added afterwards.
-  [[nodiscard]] std::string text() const {
-    std::array<char, 17> digits{};
-    (void)std::snprintf(digits.data(), digits.size(), "%016llx", static_cast<unsigned long long>(XXH3_64bits_digest(&state_)));
-    return digits.data();
-  }
+  [[nodiscard]] std::string text() const { return std::format("{:016x}", XXH3_64bits_digest(&state_)); }
 
  private:
   XXH3_state_t state_{};

@@ -2,7 +2,7 @@
 
 #include <array>
 #include <cmath>
-#include <cstdio>
+#include <format>
 
 namespace clio {
 
@@ -16,9 +16,7 @@ std::string rounded_duration(Time begin, Time end, int exponent) {
   std::size_t unit = 0;
   for (; length >= 999.5 && unit + 1 < kUnits.size(); ++unit) length /= 1000;
   const bool whole = length >= 9.95 || std::llround(length * 10) % 10 == 0;
-  std::array<char, 64> digits{};
-  std::snprintf(digits.data(), digits.size(), "%.*f", whole ? 0 : 1, length);
-  return std::string(digits.data()) + " " + kUnits[unit];
+  return std::format("{:.{}f} {}", length, whole ? 0 : 1, kUnits[unit]);
 }
 
 }  // namespace clio
