@@ -7,7 +7,7 @@ namespace clio {
 #ifdef __cpp_lib_jthread
 using JoiningThread = std::jthread;
 #else
-/// The subset of std::jthread that Clio uses, for standard libraries that do not provide it.
+/// The subset of std::jthread that Clio uses, for the playground's libc++ 19.
 class JoiningThread : public std::thread {
  public:
   using std::thread::thread;

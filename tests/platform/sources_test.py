@@ -15,14 +15,12 @@ NOT_PORTABLE = re.compile("|".join([
     r"\b(accept4|close_range|closefrom|dup3|epoll_\w+|eventfd|execvpe|(posix_)?fallocate|get_nprocs|getauxval|getrandom|inotify_\w+"
     r"|madvise|malloc_trim|malloc_usable_size|mallopt|memfd_create|memrchr|mremap|pidfd_\w+|pipe2|posix_fadvise|ppoll|prctl|pthread_\w+_np"
     r"|renameat2|sched_[gs]etaffinity|sendfile|signalfd|statx|strchrnul|syscall|timerfd_\w+|unshare|hto[bl]e\d+|[bl]e\d+toh)\(",
-    # Standard, but missing from macOS or from libc++ 16.
+    # Standard, but missing from macOS.
     r"\b(clock_nanosleep|fdatasync|sem_init|sigtimedwait|sigwaitinfo|timer_create)\(",
-    r"\bstd::(jthread|stop_token|stop_source|atomic_ref|osyncstream)\b",
 ]))
 
 PERMITTED = (
     "checker/platform/",
-    "checker/support/joining_thread.hpp",  # std::jthread where there is one
     "src/simulator/tracer/",  # left out of the build
     "src/apps/launcher/",  # left out of the build
     # These compile anywhere, and read /proc only for servers that Clio starts, which it refuses without Linux.

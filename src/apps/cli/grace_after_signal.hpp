@@ -2,8 +2,9 @@
 
 #include <atomic>
 #include <chrono>
+#include <thread>
 
-#include "src/apps/cli/output/stoppable_thread.hpp"
+#include "src/apps/cli/output/sleep.hpp"
 #include "src/simulator/runtime/stop_on_signal.hpp"
 
 namespace clio {
@@ -13,15 +14,15 @@ namespace clio {
 class GraceAfterSignal {
  public:
   explicit GraceAfterSignal(std::atomic<bool>& over) {
-    thread_.start([this, &over] {
-      while (!StopOnSignal::asked().load() && thread_.sleep(std::chrono::milliseconds(50))) {
+    thread_ = std::jthread([this, &over](const std::stop_token& stop) {
+      while (!StopOnSignal::asked().load() && sleep_unless_stopped(stop, std::chrono::milliseconds(50))) {
       }
-      if (thread_.sleep(std::chrono::seconds(1))) over.store(true);
+      if (sleep_unless_stopped(stop, std::chrono::seconds(1))) over.store(true);
     });
   }
 
  private:
-  StoppableThread thread_;
+  std::jthread thread_;
 };
 
 }  // namespace clio

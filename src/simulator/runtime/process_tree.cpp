@@ -8,6 +8,7 @@
 #include <csignal>
 #include <cstdio>
 #include <filesystem>
+#include <format>
 #include <fstream>
 #include <sstream>
 #include <string>
@@ -81,12 +82,7 @@ std::chrono::milliseconds cpu_time_of_descendants(pid_t process) {
 }
 
 std::uint64_t connection_between(std::uint16_t from, std::uint16_t to) {
-  const auto as_listed = [](std::uint16_t port) {
-    std::array<char, 8> text{};
-    std::snprintf(text.data(), text.size(), ":%04X ", port);
-    return std::string(text.data());
-  };
-  const std::string here = as_listed(from), there = as_listed(to);
+  const std::string here = std::format(":{:04X} ", from), there = std::format(":{:04X} ", to);
   for (const char* table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
     std::ifstream file(table);
     std::string line;

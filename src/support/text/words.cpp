@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <cstdio>
+#include <format>
 #include <utility>
 
 #include "checker/models/catalogue.hpp"
@@ -24,11 +24,7 @@ std::string duration_text(std::chrono::nanoseconds time) {
   return decimals(shown, us < 1e3 || shown >= 100 ? 0 : shown < 10 ? 2 : 1) + " " + unit;
 }
 
-std::string decimals(double value, int digits) {
-  char text[64];
-  std::snprintf(text, sizeof text, "%.*f", digits, value);
-  return text;
-}
+std::string decimals(double value, int digits) { return std::format("{:.{}f}", value, digits); }
 
 std::string short_decimals(double value, int digits_max) {
   std::string text = decimals(value, digits_max);

@@ -4,12 +4,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "src/apps/cli/output/sleep.hpp"
+
 namespace clio {
 
 LiveVerdicts::LiveVerdicts(TextOptions options, std::chrono::milliseconds patience, std::function<void(const std::string&)> print)
     : options_(std::move(options)), print_(std::move(print)) {
-  watcher_.start([this, patience] {
-    if (!watcher_.sleep(patience)) return;
+  watcher_ = std::jthread([this, patience](const std::stop_token& stop) {
+    if (!sleep_unless_stopped(stop, patience)) return;
     const std::lock_guard lock(mutex_);
     telling_ = true;
     tell();
@@ -36,7 +38,7 @@ void LiveVerdicts::tell() {
 }
 
 std::vector<Told> LiveVerdicts::end() {
-  watcher_.stop();
+  watcher_ = {};
   verdicts_.resize(told_);
   return std::exchange(verdicts_, {});
 }

@@ -4,10 +4,10 @@
 #include <functional>
 #include <mutex>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "src/analysis/report/text.hpp"
-#include "src/apps/cli/output/stoppable_thread.hpp"
 
 namespace clio {
 
@@ -36,7 +36,7 @@ class LiveVerdicts {
   std::vector<Told> verdicts_;
   std::size_t told_ = 0;  ///< the number of `verdicts_` that were printed
   bool telling_ = false;
-  StoppableThread watcher_;
+  std::jthread watcher_;
 };
 
 }  // namespace clio

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/platform/platform.hpp"
+#include "src/apps/cli/output/sleep.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio {
@@ -90,8 +91,8 @@ void GateSession::watch(const gate::Standing& standing) {
     progress_.say("found in " + bug->name + ", seed " + std::to_string(bug->seed) + ": " + bug->what);
   const std::optional<gate::Standing> before = std::exchange(standing_, standing);
   if (!before) {
-    ticker_.start([this] {
-      while (ticker_.sleep(std::chrono::milliseconds(100))) tick();
+    ticker_ = std::jthread([this](const std::stop_token& stop) {
+      while (sleep_unless_stopped(stop, std::chrono::milliseconds(100))) tick();
     });
     return;
   }

@@ -5,10 +5,10 @@
 #include <filesystem>
 #include <mutex>
 #include <optional>
+#include <thread>
 
 #include "src/apps/cli/command.hpp"
 #include "src/apps/cli/grace_after_signal.hpp"
-#include "src/apps/cli/output/stoppable_thread.hpp"
 #include "src/apps/cli/output/work_progress.hpp"
 #include "src/simulator/runtime/scratch.hpp"
 #include "src/testing/gate/gate.hpp"
@@ -49,7 +49,7 @@ class GateSession {
   Clock::time_point phase_began_ = Clock::now(), last_run_ = phase_began_, shrinking_began_ = phase_began_;
   double calibration_seconds_ = 0, runs_seconds_ = 0;
   bool has_told_of_signal_ = false;
-  StoppableThread ticker_;  ///< updates the progress line during a long calibration or run
+  std::jthread ticker_;  ///< updates the progress line during a long calibration or run
 };
 
 }  // namespace clio

@@ -1,4 +1,5 @@
 #include "src/apps/cli/output/progress_line.hpp"
+#include "src/apps/cli/output/sleep.hpp"
 
 #include <ostream>
 
@@ -27,11 +28,11 @@ std::string progress_text(std::chrono::seconds elapsed, std::chrono::millisecond
 }
 
 ProgressLine::ProgressLine(Console& console, std::size_t histories) : console_(console), histories_(histories) {
-  if (console.err_is_terminal) watcher_.start([this] { watch(); });
+  if (console.err_is_terminal) watcher_ = std::jthread([this](const std::stop_token& stop) { watch(stop); });
 }
 
 ProgressLine::~ProgressLine() {
-  watcher_.stop();
+  watcher_ = {};
   clear();
 }
 
@@ -53,8 +54,8 @@ void ProgressLine::show() {
   shown_ = true;
 }
 
-void ProgressLine::watch() {
-  for (std::chrono::milliseconds pause = kPatience; watcher_.sleep(pause); pause = kRefresh) {
+void ProgressLine::watch(const std::stop_token& stop) {
+  for (std::chrono::milliseconds pause = kPatience; sleep_unless_stopped(stop, pause); pause = kRefresh) {
     const std::lock_guard lock(mutex_);
     show();
   }

@@ -3,10 +3,10 @@
 #include <atomic>
 #include <chrono>
 #include <mutex>
+#include <thread>
 
 #include "checker/limits.hpp"
 #include "src/apps/cli/command.hpp"
-#include "src/apps/cli/output/stoppable_thread.hpp"
 
 namespace clio {
 
@@ -27,7 +27,7 @@ class ProgressLine {
 
  private:
   void show();
-  void watch();
+  void watch(const std::stop_token& stop);
 
   Console& console_;
   const std::size_t histories_;
@@ -38,7 +38,7 @@ class ProgressLine {
   bool shown_ = false;
   const char* phase_ = nullptr;  // that was last seen, and since when
   std::chrono::steady_clock::time_point phase_start_ = start_;
-  StoppableThread watcher_;
+  std::jthread watcher_;
 };
 
 /// "12 s  sequential: search  1200 of 5000, about 38 s left  (3 of 51 histories done)": the line without the terminal's control characters. What is left is estimated from the

@@ -4,7 +4,7 @@
 #include <netinet/tcp.h>
 
 #include <array>
-#include <cstdio>
+#include <format>
 #include <iomanip>
 #include <set>
 #include <sstream>
@@ -93,11 +93,9 @@ std::string status_text(const Call& call, const Process& process) {
 std::string address_text(const std::string& name, int family) {
   const Endpoint endpoint = name.empty() ? Endpoint::wildcard(family) : Endpoint::parse(name);
   const auto words = from_raw_bytes<std::array<std::uint32_t, 4>>(raw_bytes(endpoint.ip));
-  std::array<char, 16> digits{};
   std::string text;
-  for (std::size_t word = family == AF_INET ? 3 : 0; word < words.size(); ++word)
-    text.append(digits.data(), static_cast<std::size_t>(std::snprintf(digits.data(), digits.size(), "%08X", words[word])));
-  return text.append(digits.data(), static_cast<std::size_t>(std::snprintf(digits.data(), digits.size(), ":%04X", endpoint.port)));
+  for (std::size_t word = family == AF_INET ? 3 : 0; word < words.size(); ++word) text += std::format("{:08X}", words[word]);
+  return text + std::format(":{:04X}", endpoint.port);
 }
 
 }  // namespace
