@@ -421,9 +421,8 @@ std::string TableReader::read_success(Operation& row) {
 /// How the column of successes says that one was.
 std::string TableReader::word_for_true() const {
   const std::vector<std::string>& words = columns_[Field::success].words;
-  const auto found = std::find_if(words.begin(), words.end(), [](const std::string& word) {
-    return truth_of({Cell::Type::bare, word}) == true;
-  });
+  const auto found =
+      std::find_if(words.begin(), words.end(), [](const std::string& word) { return truth_of({Cell::Type::bare, word}) == true; });
   return found == words.end() ? "true" : *found;
 }
 

@@ -127,8 +127,7 @@ std::string TableReader::way_on(std::size_t line) {
   for (std::size_t c = 0; c < cells_.size(); ++c) {
     if (!cells_[c].text.empty()) row += " " + source_.names()[c] + "=" + shortened(cells_[c].text, kRowBytesMax / 3);
   }
-  std::replace_if(
-      row.begin(), row.end(), [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
+  std::replace_if(row.begin(), row.end(), [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
   return "\n  your row:     " + shortened(row, kRowBytesMax) + "\n  a native line: " + std::string(format_samples().front().text) + "\n  " +
          std::string(kAboutConverters);
 }

@@ -65,7 +65,7 @@ Result<OpenedFile::Meanwhile, InputError> OpenedFile::read(std::span<char> memor
   const std::size_t came = read_at(descriptor_, memory, 0);
   if (came < memory.size() && errno != 0) return Unexpected(InputError{0, "the file cannot be read: " + reason()});
   if (came < memory.size()) return changed("became shorter");
-  struct stat now {};
+  struct stat now{};
   if (::fstat(descriptor_, &now) != 0) return Unexpected(InputError{0, "the file cannot be read: " + reason()});
   if (now.st_size < as_opened_.st_size) return changed("became shorter");
   const timespec before = platform::modification_time(as_opened_), after = platform::modification_time(now);

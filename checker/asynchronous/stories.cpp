@@ -170,8 +170,7 @@ class EventualTeller : KeyTeller {
 
   [[nodiscard]] Story of_counter(OpId read) const {
     const auto counts = [&](OpId add) { return !before(read, add); };
-    const SumRange any = range_of(
-        history_, key_, [](OpId) { return false; }, counts);
+    const SumRange any = range_of(history_, key_, [](OpId) { return false; }, counts);
     const std::int64_t answer = *value_of(read).as_int();
     if (answer < any.least || answer > any.most) {
       const std::string limit = answer > any.most ? "above " + sum_text(any.most) : "below " + sum_text(any.least);
@@ -181,8 +180,7 @@ class EventualTeller : KeyTeller {
     if (!is_final(read)) {
       return make_story(Anomaly::thin_air_read, event(read) + ", but no subset of the additions before it produces that sum", read, {read});
     }
-    const SumRange range = range_of(
-        history_, key_, [&](OpId add) { return ok(add); }, counts);
+    const SumRange range = range_of(history_, key_, [&](OpId add) { return ok(add); }, counts);
     const std::string sum =
         ", but after the " + how_many(range.certain, "acknowledged addition") + " the counter should be at " + sum_text(range.sum);
     Story story = make_story(Anomaly::lost_write, event(read) + sum, read, {read});

@@ -106,7 +106,7 @@ class PlainLists {
   [[nodiscard]] Trace& trace(OpId op, std::size_t level) { return traces_[level * history_.size() + index(op)]; }
 
   /// Goes on with the search from `start`. Returns the appends that it newly finds at the end of the path.
-  std::vector<OpId> search(OpId start, std::size_t level, OpId Facts::*previous) {
+  std::vector<OpId> search(OpId start, std::size_t level, OpId Facts::* previous) {
     std::vector<OpId> appends;
     std::vector<std::pair<OpId, std::size_t>> open;
     const auto reach = [&](ListStep step, std::size_t at) {

@@ -92,7 +92,7 @@ class Moment {
     }
     raise(op, &Updates::latest_call, history_.call(op));
   }
-  void raise(OpId op, std::optional<Time> Updates::*member, Time time) {
+  void raise(OpId op, std::optional<Time> Updates::* member, Time time) {
     Element& element = elements_[history_.value(op)];
     Updates& updates = history_.kind(op) == Kind::remove ? element.removes : element.adds;
     std::optional<Time>& latest = updates.*member;

@@ -100,7 +100,7 @@ Value cut(const Value& value, std::optional<std::size_t> difference) {
 
 /// After how many characters, or elements, two values differ.
 std::size_t shared_beginning(const Value& a, const Value& b) {
-  if (const std::string* left = a.as_string(), *right = b.as_string(); left != nullptr && right != nullptr) {
+  if (const std::string *left = a.as_string(), *right = b.as_string(); left != nullptr && right != nullptr) {
     const auto difference = std::mismatch(left->begin(), left->end(), right->begin(), right->end()).first - left->begin();
     const std::vector<std::size_t> begins = characters_of(std::string_view(*left).substr(0, static_cast<std::size_t>(difference) + 1));
     return begins.empty() ? 0 : begins.size() - 1;

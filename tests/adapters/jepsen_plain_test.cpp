@@ -117,8 +117,8 @@ class Histories {
   }
   std::string scalar() {
     const std::size_t number = below(4);
-    return below(12) == 0 ? one_of<std::string>(
-                                {json_ ? "null" : "nil", "true", "1.5", "-3", "\"a\\\\b\"", "\"\u00e9\"", "18446744073709551615", "[1]"})
+    return below(12) == 0  ? one_of<std::string>(
+                                 {json_ ? "null" : "nil", "true", "1.5", "-3", "\"a\\\\b\"", "\"\u00e9\"", "18446744073709551615", "[1]"})
            : below(2) == 0 ? std::to_string(number)
                            : "\"k" + std::to_string(number) + "\"";
   }

@@ -29,10 +29,7 @@ const std::map<std::string, SpellVersion> kVersionSpellings{
     {"integers", [](std::int64_t v) { return std::to_string(v); }},
     {"strings", [](std::int64_t v) { return '"' + std::to_string(v) + '"'; }},
     {"doubles", [](std::int64_t v) { return std::to_string(v) + ".0"; }},
-    {"seconds",
-     [](std::int64_t v) {
-       return std::to_string(1'790'000'000 + v / 4) + std::array{"", ".25", ".5", ".75"}.at(v % 4);
-     }},
+    {"seconds", [](std::int64_t v) { return std::to_string(1'790'000'000 + v / 4) + std::array{"", ".25", ".5", ".75"}.at(v % 4); }},
     {"small decimals", [](std::int64_t v) { return "0." + with_zeros(v, 3); }},
     {"hybrid clock", [](std::int64_t v) { return "1790000000123456789." + with_zeros(v, 10); }},
     {"unsigned", [](std::int64_t v) { return "184467440737095515" + with_zeros(v, 2); }},

@@ -58,8 +58,7 @@ bool is_consistent(const RunResult& run, const RunConfig& config) {
 
 Exploration explored(const Subject& subject, const Bounds& bounds) {
   const RunConfig config = config_of(subject);
-  return explore(
-      config, bounds, [&](const RunResult& run) { return is_consistent(run, config); }, [](const Exploration&) { return true; });
+  return explore(config, bounds, [&](const RunResult& run) { return is_consistent(run, config); }, [](const Exploration&) { return true; });
 }
 
 /// Whether the schedule fails when it is played.

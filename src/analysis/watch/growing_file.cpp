@@ -42,7 +42,7 @@ bool read_at(int file, std::uint64_t offset, std::string& bytes) {
 Result<GrowingFile, std::string> GrowingFile::open(const std::string& path) {
   GrowingFile opened;
   opened.file_ = path == "-" ? STDIN_FILENO : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  struct stat status {};
+  struct stat status{};
   if (opened.file_ < 0 || ::fstat(opened.file_, &status) != 0) return Unexpected(said_by_system());
   if (S_ISDIR(status.st_mode)) return Unexpected<std::string>("this is a directory; expected a recording");
   opened.regular_ = S_ISREG(status.st_mode);
@@ -67,7 +67,7 @@ GrowingFile::~GrowingFile() {
 }
 
 std::uint64_t GrowingFile::size() const {
-  struct stat status {};
+  struct stat status{};
   return regular_ && ::fstat(file_, &status) == 0 ? static_cast<std::uint64_t>(status.st_size) : 0;
 }
 
@@ -83,8 +83,8 @@ std::optional<std::string> GrowingFile::tail_changed() const {
 
 /// A file that was only renamed or removed is followed further, because its writer may still have it open.
 std::optional<std::string> GrowingFile::replaced() const {
-  struct stat named {};
-  struct stat followed {};
+  struct stat named{};
+  struct stat followed{};
   if (::stat(path_.c_str(), &named) != 0 || ::fstat(file_, &followed) != 0) return std::nullopt;
   if (named.st_dev == followed.st_dev && named.st_ino == followed.st_ino) return std::nullopt;
   return std::string("the file was rotated or replaced by another file") + kOnlyGrows;

@@ -79,7 +79,7 @@ std::string question_about(const std::vector<Ambiguity>& alike) {
     const std::string its_options = one.field.empty() ? options(one.meaning, one.candidates) : "--varies " + shell_quoted(one.field);
     if (std::ranges::count(if_same, its_options) == 0) if_same.push_back(its_options);
   }
-  const auto as_unknown = [&](Shape Ambiguity::*which) {
+  const auto as_unknown = [&](Shape Ambiguity::* which) {
     return joined(alike, " ", [&](const Ambiguity& one) { return option(Meaning::unknown, one.*which); });
   };
   const std::string response = alike.size() > 1 ? "response of each pair" : "response";

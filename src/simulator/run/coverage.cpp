@@ -50,8 +50,7 @@ bool has_overlap(const History& history) {
 void add_final_reads(const History& history, const std::function<Coverage::Names(OpId)>& answering, Coverage& coverage) {
   if (history.has_scans()) {
     const SubHistory reads = scans::with_reads(history);
-    return add_final_reads(
-        reads.history, [&](OpId op) { return answering(reads.origin[index(op)]); }, coverage);
+    return add_final_reads(reads.history, [&](OpId op) { return answering(reads.origin[index(op)]); }, coverage);
   }
   std::map<KeyId, Coverage::Names> written;
   for (std::size_t i = 0; i < history.size(); ++i) {
@@ -187,7 +186,7 @@ Coverage::Share Coverage::all_operations() const {
 }
 
 Coverage coverage_of(const History& history, std::span<const std::string> nodes, const std::function<Contacts(OpId)>& contacts) {
-  const auto names = [&](OpId op, NodeSet Contacts::*which) {
+  const auto names = [&](OpId op, NodeSet Contacts::* which) {
     const Contacts seen = contacts ? contacts(op) : Contacts();
     Coverage::Names all;
     for (const Node node : seen.*which) all.push_back(nodes[index(node)]);

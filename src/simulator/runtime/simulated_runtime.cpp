@@ -99,8 +99,7 @@ class SimulatedRuntime final : public Runtime {
       if (links_.taken && is_between_nodes(arrival)) links_.taken(arrival_in_run(arrival));
     };
     options.stays = [this](const Packet& packet) {
-      flood_.count(
-          now(), [&] { return name_of(packet.from) + " sends to itself"; }, packet.bytes);
+      flood_.count(now(), [&] { return name_of(packet.from) + " sends to itself"; }, packet.bytes);
     };
     options.repeats_old = [this](HostId from, HostId to, std::uint32_t nth) {
       return links_.repeats_old && links_.repeats_old(run::node_at(from), run::node_at(to), nth);
@@ -236,13 +235,12 @@ class SimulatedRuntime final : public Runtime {
       state_->output = std::move(command.output);
       state_->errors = command.errors_with_output ? state_->output : std::move(command.errors);
       state_->ended = std::move(command.ended);
-      const auto stream = [&](auto State::*callback) {
+      const auto stream = [&](auto State::* callback) {
         return [&runtime, callback, state = state_, name = simulated.name, pieces = 0U,
                 certificates = EarlyCertificateFinder()](std::string_view bytes) mutable {
           constexpr unsigned kPiecesOfLineMax = 16;  // an unbuffered print makes a write for each word
           if (bytes.find('\n') != std::string_view::npos || ++pieces % kPiecesOfLineMax == 0)
-            runtime.flood_.count(
-                runtime.now(), [&] { return "the " + name + " writes"; }, bytes);
+            runtime.flood_.count(runtime.now(), [&] { return "the " + name + " writes"; }, bytes);
           if (certificates.finds(bytes)) runtime.remark_on_date(name);
           call(state, callback, bytes);
         };
@@ -334,7 +332,7 @@ class SimulatedRuntime final : public Runtime {
     };
 
     template <class Callback, class Argument>
-    static void call(const std::shared_ptr<State>& shared, Callback State::*callback, const Argument& argument) {
+    static void call(const std::shared_ptr<State>& shared, Callback State::* callback, const Argument& argument) {
       const std::shared_ptr<State> state = shared;  // NOLINT(performance-unnecessary-copy-initialization): the callback may end `shared`
       if (state->wanted && (*state).*callback) ((*state).*callback)(argument);
     }
@@ -397,8 +395,7 @@ class SimulatedRuntime final : public Runtime {
     if (from_node != to_node) note_contact(packet, to_node);
     if (from_node && to_node) note_forwarding(packet);
     if (!from_node && !to_node) gateways_[packet.from].insert(packet.to);
-    flood_.count(
-        now(), [&] { return name_of(packet.from) + " sends to " + name_of(packet.to); }, packet.bytes);
+    flood_.count(now(), [&] { return name_of(packet.from) + " sends to " + name_of(packet.to); }, packet.bytes);
     run::Network::Fate fate;
     if (from_node && to_node && links_.fate) {
       fate = links_.fate(packet.from, packet.to);

@@ -32,14 +32,14 @@ struct FaultType {
 
   /// The parameters of a recurring fault: how often it occurs and how long it lasts, as in the fault list "crash_every=2s,crash_for=1s".
   struct Pace {
-    Time Faults::*every = nullptr;
-    Time Faults::*length = nullptr;  ///< null if the fault has no duration
-    Time Faults::*amount = nullptr;  ///< becomes Fault::amount
-    std::uint64_t stream = 0;        ///< the id of this fault's random stream; separate streams keep the faults independent
+    Time Faults::* every = nullptr;
+    Time Faults::* length = nullptr;  ///< null if the fault has no duration
+    Time Faults::* amount = nullptr;  ///< becomes Fault::amount
+    std::uint64_t stream = 0;         ///< the id of this fault's random stream; separate streams keep the faults independent
   };
   /// The parameters of a per-message fault. In a fault list, NAME=0.05 sets the fraction of messages that are affected.
   struct Chance {
-    double Faults::*ratio = nullptr;
+    double Faults::* ratio = nullptr;
     double of_profiles = 0;            ///< the fraction of a swarm's fault profiles that include the fault
     std::int64_t least = 0, most = 0;  ///< the range from which a fault profile chooses `ratio`, in thousandths
   };

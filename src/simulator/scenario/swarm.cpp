@@ -17,7 +17,7 @@ constexpr Time kSlowestMin = 100, kScaleMin = kMillisecond, kScaleMax = 60 * kSe
 /// A measured time that a fault list may set.
 struct Measure {
   std::string_view name;
-  Time Swarm::*member;
+  Time Swarm::* member;
   Time least;
 };
 constexpr Measure kMeasures[] = {{"scale", &Swarm::scale, kScaleMin},
@@ -31,7 +31,7 @@ const Swarm::Kind* kind_named(const std::vector<Swarm::Kind>& kinds, std::string
   return found == kinds.end() ? nullptr : &*found;
 }
 
-bool fixes_part_of_pace(const Swarm& swarm, Time Faults::*FaultType::Pace::*part) {
+bool fixes_part_of_pace(const Swarm& swarm, Time Faults::* FaultType::Pace::* part) {
   const auto is_fixed = [&](const FaultType& type) {
     return std::any_of(type.members.begin(), type.members.end(), [&](const FaultMember& member) {
       return member.field == decltype(member.field)(type.pace.*part) && swarm.fixed.contains(member.name);

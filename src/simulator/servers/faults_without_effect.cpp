@@ -10,7 +10,7 @@ namespace {
 bool is_tuned_in_vain(const run::FaultType& type, const run::Faults& faults) {
   if (!type.in_servers || type.pace.every == nullptr || faults.*type.pace.every != 0) return false;
   const run::Faults usual, named = run::faults_named(*type.in_servers).value_or(usual);
-  const auto is_set = [&](run::Time run::Faults::*member) {
+  const auto is_set = [&](run::Time run::Faults::* member) {
     return member != nullptr && faults.*member != usual.*member && faults.*member != named.*member;
   };
   const bool limits_crashes = type.kind == run::Fault::Kind::crash && faults.down_max != 0 && faults.replace_every == 0;

@@ -296,7 +296,7 @@ void Kernel::kill(ProgramId id) {
   programs_.erase(id);
 }
 
-void Kernel::tell_caller(const Program& program, std::function<void(int)> Command::*callback, int number) {
+void Kernel::tell_caller(const Program& program, std::function<void(int)> Command::* callback, int number) {
   at(now(), [this, callback, number, id = program.id] {
     deliver_output(id);
     const std::shared_ptr<Program> running = program_with(id);

@@ -112,7 +112,7 @@ class Kernel final : public Simulator {
 
  private:
   /// Schedules a call of the given callback of the program's Command, with `number` as its argument. Pending output is delivered first.
-  void tell_caller(const Program& program, std::function<void(int)> Command::*callback, int number);
+  void tell_caller(const Program& program, std::function<void(int)> Command::* callback, int number);
   template <class Result, class... Parameters, class... Arguments>
   Result on_disk(HostId id, Result (Disk::*act)(Parameters...), Arguments... arguments) try {
     return (files_->disk_of(id).*act)(arguments...);

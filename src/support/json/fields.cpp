@@ -19,13 +19,11 @@ void convert_plain(const JsonSlot& slot, T& value, bool (*is_valid)(const nlohma
 }  // namespace
 
 void convert(const JsonSlot& slot, std::string& text) {
-  convert_plain(
-      slot, text, [](const nlohmann::ordered_json& json) { return json.is_string(); }, "a string");
+  convert_plain(slot, text, [](const nlohmann::ordered_json& json) { return json.is_string(); }, "a string");
 }
 
 void convert(const JsonSlot& slot, bool& flag) {
-  convert_plain(
-      slot, flag, [](const nlohmann::ordered_json& json) { return json.is_boolean(); }, "true or false");
+  convert_plain(slot, flag, [](const nlohmann::ordered_json& json) { return json.is_boolean(); }, "true or false");
 }
 
 void convert(const JsonSlot& slot, std::uint64_t& count) {

@@ -79,9 +79,7 @@ class JsonFields {
 };
 
 template <class T>
-concept HasJsonFields = requires(JsonFields& json, T& value) {
-  fields(json, value);
-};
+concept HasJsonFields = requires(JsonFields& json, T& value) { fields(json, value); };
 
 template <HasJsonFields T>
 void convert(const JsonSlot& slot, T& value) {

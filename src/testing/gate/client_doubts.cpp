@@ -98,9 +98,8 @@ std::string remark_on_wrapped_values(const History& history) {
   }
   const Regex number("[0-9]+");
   const auto wraps_value = [&](const std::pair<KeyId, std::string>& read) {
-    return std::ranges::any_of(number.matches_in(read.second), [&](const Regex::Match& found) {
-      return written.contains({read.first, found[0]});
-    });
+    return std::ranges::any_of(number.matches_in(read.second),
+                               [&](const Regex::Match& found) { return written.contains({read.first, found[0]}); });
   };
   if (texts.size() < kReadsMin || !std::ranges::all_of(texts, wraps_value)) return "";
   return "Every read returned the written number inside a string or a list, such as " + shortened(texts.front().second, 60) +

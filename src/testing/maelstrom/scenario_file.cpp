@@ -92,12 +92,10 @@ class ScenarioFileReader {
                          static_cast<std::uint64_t>(reseed.number("seed", 0, std::numeric_limits<std::int64_t>::max()))};
       reseed.nothing_else();
     }
-    each(members.find("operations"), "operations", [&](const ScenarioJson& one, const std::string& where) {
-      scenario.plan->push_back(operation({one, where}));
-    });
-    each(members.find("faults"), "faults", [&](const ScenarioJson& one, const std::string& where) {
-      scenario.schedule->push_back(fault({one, where}));
-    });
+    each(members.find("operations"), "operations",
+         [&](const ScenarioJson& one, const std::string& where) { scenario.plan->push_back(operation({one, where})); });
+    each(members.find("faults"), "faults",
+         [&](const ScenarioJson& one, const std::string& where) { scenario.schedule->push_back(fault({one, where})); });
     members.nothing_else();
     const auto earlier = [](const auto& a, const auto& b) { return a.at < b.at; };
     std::stable_sort(scenario.plan->begin(), scenario.plan->end(), earlier);

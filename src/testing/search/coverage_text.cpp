@@ -16,7 +16,7 @@ namespace clio::run {
 namespace {
 
 /// Faults such as crashes count as `events_by` says. Those such as lost messages count by what they have hit.
-std::vector<std::string> fault_counts(const Coverage& coverage, std::uint64_t FaultEffect::*events_by = &FaultEffect::had_effect) {
+std::vector<std::string> fault_counts(const Coverage& coverage, std::uint64_t FaultEffect::* events_by = &FaultEffect::had_effect) {
   std::vector<std::string> events, amounts;
   for (const auto& [kind, effect] : coverage.faults) {
     const bool is_users = kind == name_of(Fault::Kind::threads) && coverage.sites.empty();

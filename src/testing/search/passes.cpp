@@ -68,7 +68,7 @@ std::vector<Scenario> last_stretches(const Shrinker& shrinker) {
 
 /// Delta debugging over groups of the items in `list`. `groups` has the places of each group's items.
 template <class List>
-bool leave_out_groups(Shrinker& shrinker, std::optional<List> Scenario::*list, const std::vector<std::vector<std::size_t>>& groups) {
+bool leave_out_groups(Shrinker& shrinker, std::optional<List> Scenario::* list, const std::vector<std::vector<std::size_t>>& groups) {
   const auto fails_without = [&, whole = shrinker.best()](const std::vector<bool>& gone) {
     Scenario candidate = whole;
     std::vector<bool> marked((whole.*list)->size());
@@ -342,9 +342,8 @@ bool fewer_steps(Shrinker& shrinker) {
     for (std::size_t step = steps() == nullptr ? 0 : steps()->size(); step-- > 0 && steps()->size() > 1 && !shrinker.late();) {
       Value::Array others = *steps();
       others.erase(others.begin() + static_cast<std::ptrdiff_t>(step));
-      changed |= shrinker.try_change([&](Scenario& scenario) {
-        (*scenario.plan)[i].request = Value::object({{"op", "txn"}, {"txn", others}});
-      });
+      changed |=
+          shrinker.try_change([&](Scenario& scenario) { (*scenario.plan)[i].request = Value::object({{"op", "txn"}, {"txn", others}}); });
     }
   }
   return changed;

@@ -38,7 +38,7 @@ std::vector<bool> turning_calls(std::span<const Invoked> invoked) {
 
 /// Numbers what the calls have in `member` from 0, in the same order. Returns how many numbers there are.
 template <class Number>
-std::size_t renumber(Plan& plan, Number Call::*member, std::size_t count_max) {
+std::size_t renumber(Plan& plan, Number Call::* member, std::size_t count_max) {
   std::map<Number, Number> numbers;
   for (const Call& call : plan) numbers[call.*member];
   std::size_t count = 0;

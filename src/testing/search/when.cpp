@@ -103,7 +103,7 @@ When when_it_went_wrong(const Subject& subject, const Scenario& scenario, const 
   if (when.certain && !when.uncertain) brancher.find_needed_faults(when);
   if (!when.certain || !when.uncertain) return when;
   // A moment is often right after a step, so that step is tried first.
-  for (std::size_t i = 0; i<kHalvingsMax&& * when.certain - *when.uncertain> kMillisecond; ++i) {
+  for (std::size_t i = 0; i < kHalvingsMax && *when.certain - *when.uncertain > kMillisecond; ++i) {
     const Time at = i == 0 ? *when.certain - kMillisecond : (*when.certain + *when.uncertain) / 2;
     const Chance chance = brancher.chance_at(at, true);
     if (options.site.stopped()) break;

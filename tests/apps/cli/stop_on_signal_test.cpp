@@ -28,7 +28,9 @@ TEST(StopOnSignal, EndsDecisionsOnceItIsAsked) {
 TEST(StopOnSignal, WithinAnotherNeitherForgetsASignalNorStopsCatchingThem) {
   {
     const StopOnSignal outer;
-    { const StopOnSignal inner; }
+    {
+      const StopOnSignal inner;
+    }
     (void)std::raise(SIGTERM);
     const StopOnSignal inner;
     EXPECT_EQ(StopOnSignal::number().load(), SIGTERM);

@@ -141,10 +141,7 @@ TEST(Views, AreRejectedForEachKindOfFault) {
             "operation 4 cannot have read from the source that the witness claims");
   EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.views.pop_back(); }), "no per-process order explains the result of operation 4");
   EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.views[2].serial = false; }), "a per-process order omits that process's reads");
-  EXPECT_EQ(wrong(kCausalConvergent,
-                  [](ViewWitness& w) {
-                    w.agreed = view_ids({3, 0, 1});
-                  }),
+  EXPECT_EQ(wrong(kCausalConvergent, [](ViewWitness& w) { w.agreed = view_ids({3, 0, 1}); }),
             "a per-process order contradicts the write order that all processes must share");
 }
 

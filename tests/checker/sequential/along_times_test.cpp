@@ -75,9 +75,7 @@ TEST(AlongTimes, FollowsTheFileWhereThereAreNoTimes) {
 TEST(AlongTimes, RunsProcessesSideBySideWhereTheFileListsThemApart) {
   for (const Object object : {Object::register_, Object::counter}) {
     const History history = lagging_history({.object = object, .operations = 600, .clients = 4, .keys = 2, .timeouts = 0, .timed = false});
-    EXPECT_TRUE(ordered_along_times(changed(
-        history, [](Operation&) {}, true)))
-        << name_of(object);
+    EXPECT_TRUE(ordered_along_times(changed(history, [](Operation&) {}, true))) << name_of(object);
   }
 }
 

@@ -68,7 +68,7 @@ class Calls {
   }
 
   static std::string status_of(int at, const char* path, int flags) {
-    struct stat status {};
+    struct stat status{};
     if (fstatat(at, path, &status, flags) != 0) return outcome(-1);
     if (S_ISDIR(status.st_mode)) return std::to_string(status.st_mode);
     return std::to_string(status.st_mode) + " " + std::to_string(status.st_size) + " " + std::to_string(status.st_nlink);

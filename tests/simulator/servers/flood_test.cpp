@@ -9,8 +9,7 @@ namespace {
 std::string complaint_about(int messages, int operations) {
   Flood flood(Flood::kUsualLimit);
   for (int sent = 0; sent < 10 * messages; ++sent) {
-    flood.count(
-        sent * run::kSecond / messages, [&] { return sent % 3 == 0 ? "n0 sends to n1" : "n1 sends to n2"; }, "PING");
+    flood.count(sent * run::kSecond / messages, [&] { return sent % 3 == 0 ? "n0 sends to n1" : "n1 sends to n2"; }, "PING");
     if (sent % (messages / operations) == 0) flood.operation_ended();
   }
   return flood.complaint().value_or("");

@@ -34,9 +34,7 @@ TEST(Assertions, DifferByTheirPlacesButNotByTheirNumbers) {
       [](auto& place, auto& n) { return std::vector{"store.cpp(" + place + "): assert: deadline " + n}; },
       [](auto& place, auto& n) { return std::vector{"assertion " + n + " > 0 failed, file store.c, line " + place + "."}; },
       [](auto& place, auto& n) { return std::vector{"assertion failure " + n + " store.tcc " + place}; },
-      [](auto& place, auto& n) {
-        return std::vector{"java.lang.AssertionError: " + n, "\tat a.B.c(B.java:" + place + ")"};
-      },
+      [](auto& place, auto& n) { return std::vector{"java.lang.AssertionError: " + n, "\tat a.B.c(B.java:" + place + ")"}; },
       [](auto& place, auto& n) {
         return std::vector<std::string>{"panic: assertion " + n, "goroutine 1 [running]:", "main.f()",
                                         "\t/src/raft.go:" + place + " +0x1d"};
@@ -47,9 +45,7 @@ TEST(Assertions, DifferByTheirPlacesButNotByTheirNumbers) {
         return std::vector<std::string>{"Traceback (most recent call last):", "  File \"a.py\", line " + place + ", in f",
                                         "AssertionError: " + n};
       },
-      [](auto& place, auto& n) {
-        return std::vector{"thread 'main' (" + n + ") panicked at a.rs:" + place + ":5:", "no leader " + n};
-      }};
+      [](auto& place, auto& n) { return std::vector{"thread 'main' (" + n + ") panicked at a.rs:" + place + ":5:", "no leader " + n}; }};
   for (const auto& form : forms) {
     EXPECT_EQ(code_of_log(form("120", "1")), code_of_log(form("120", "77")));
     EXPECT_NE(code_of_log(form("120", "1")), code_of_log(form("388", "1")));

@@ -119,8 +119,7 @@ std::string excerpt_at(std::string_view text, std::size_t offset) {
   constexpr std::size_t kAround = 50;
   const std::size_t begin = offset - std::min(offset, kAround);
   std::string excerpt(text.substr(begin, 2 * kAround));
-  std::replace_if(
-      excerpt.begin(), excerpt.end(), [](unsigned char c) { return c < ' ' || c > '~'; }, '.');
+  std::replace_if(excerpt.begin(), excerpt.end(), [](unsigned char c) { return c < ' ' || c > '~'; }, '.');
   return begin + excerpt.size() < text.size() ? excerpt + " …" : excerpt;
 }
 

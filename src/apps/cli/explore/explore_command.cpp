@@ -64,7 +64,7 @@ std::vector<std::string_view> explorable_protocols() {
 
 /// Describes a default that a member of ByHand holds.
 template <class Member>
-std::string explored_default(Member store::ByHand::*member) {
+std::string explored_default(Member store::ByHand::* member) {
   const auto text = [&](const store::ByHand& usual) { return (std::ostringstream() << usual.*member).str(); };
   return defaults_of_protocols(explorable_entries(), text({}),
                                [&](const store::Entry& one) { return text(one.by_hand.value_or(store::ByHand())); });

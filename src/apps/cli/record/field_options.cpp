@@ -10,8 +10,7 @@ struct OptionAdder {
 
   CLI::Option* operator()(std::string* text) const { return command.add_option(option, *text, about); }
   CLI::Option* operator()(std::optional<std::string>* text) const {
-    return command.add_option_function<std::string>(
-        option, [text](const std::string& given) { *text = given; }, about);
+    return command.add_option_function<std::string>(option, [text](const std::string& given) { *text = given; }, about);
   }
   CLI::Option* operator()(bool* flag) const { return command.add_flag(option, *flag, about); }
   CLI::Option* operator()(std::size_t* number) const {

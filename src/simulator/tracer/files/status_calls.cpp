@@ -41,7 +41,7 @@ Outcome tell_status(FileSystem& files, Call& call, const Place& place, Address t
 /// An ext4 of 256 GiB that stays half empty, unless a fault fills it.
 Outcome tell_file_system(FileSystem& files, Call& call, const Place& place) {
   if (place.error != 0) return fail(place.error);
-  struct statfs status {};
+  struct statfs status{};
   status.f_type = is_within(resolved_path(place.outside), files.paths.shared_memory()) ? TMPFS_MAGIC : EXT4_SUPER_MAGIC;
   status.f_bsize = status.f_frsize = 4096;
   status.f_blocks = status.f_files = std::uint64_t{1} << 26;

@@ -75,7 +75,7 @@ Outcome set_groups(Call& call) {
 }
 
 struct IdCalls {
-  Ids Credentials::*ids;
+  Ids Credentials::* ids;
   long get, get_effective, get_all, set, set_two, set_all, set_for_files;
 };
 
@@ -89,9 +89,8 @@ void add_id_calls(CallTable& table, const IdCalls& calls) {
   add(calls.get_all, tell_ids);
   add(calls.set, set_id);
   add(calls.set_two, set_real_and_effective_id);
-  add(calls.set_all, [](const Call& call, Ids& ids) {
-    return set_ids(call, ids, {id_argument(call, 0), id_argument(call, 1), id_argument(call, 2)});
-  });
+  add(calls.set_all,
+      [](const Call& call, Ids& ids) { return set_ids(call, ids, {id_argument(call, 0), id_argument(call, 1), id_argument(call, 2)}); });
   add(calls.set_for_files, tell_effective);
 }
 

@@ -20,7 +20,7 @@ std::string outside_path_of_socket(const Call& call, const std::string& name) {
 }
 
 std::optional<struct stat> status_of_socket_file(const std::string& path) {
-  struct stat status {};
+  struct stat status{};
   return ::stat(path.c_str(), &status) == 0 ? std::optional(status) : std::nullopt;
 }
 

@@ -94,9 +94,8 @@ void TrapTable::read_mappings(const Thread& thread) {
   mapped.clear();
   const std::vector<Mapping> mappings = mappings_of(thread);
   // These compile the server's code while it runs, and their own locks say nothing about it.
-  if (std::ranges::any_of(mappings, [](const Mapping& one) {
-        return is_any_library(one, {"libjvm.", "libcoreclr.", "beam.smp", "libnode."});
-      }))
+  if (std::ranges::any_of(mappings,
+                          [](const Mapping& one) { return is_any_library(one, {"libjvm.", "libcoreclr.", "beam.smp", "libnode."}); }))
     return;
   for (const Mapping& one : mappings) {
     if (one.permissions != "r-xp" || !one.name.starts_with('/') ||

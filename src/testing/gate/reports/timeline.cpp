@@ -106,8 +106,7 @@ std::optional<MessageWindow> window_of(const run::Fault& fault) {
 
 std::string gist_of(std::string text) {
   constexpr std::size_t kGistMax = 110;
-  std::ranges::replace_if(
-      text, [](unsigned char c) { return c < ' '; }, ' ');
+  std::ranges::replace_if(text, [](unsigned char c) { return c < ' '; }, ' ');
   return shortened(text.erase(text.find_last_not_of(' ') + 1), kGistMax);
 }
 

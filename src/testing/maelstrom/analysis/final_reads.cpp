@@ -176,8 +176,8 @@ void add_set_figures(const Evidence& evidence, const std::vector<SetElement>& el
   using Fate = SetElement::Fate;
   const SetElementList stable = elements_that_are(elements, Fate::stable), lost = elements_that_are(elements, Fate::lost),
                        never_read = elements_that_are(elements, Fate::never_read),
-                       stale = elements_where(elements, [](const SetElement&e) { return e.fate == Fate::stable && e.latency_ms > 0; }),
-                       twice = elements_where(elements, [](const SetElement&e) { return e.add != nullptr && e.most_shown > 1; });
+                       stale = elements_where(elements, [](const SetElement& e) { return e.fate == Fate::stable && e.latency_ms > 0; }),
+                       twice = elements_where(elements, [](const SetElement& e) { return e.add != nullptr && e.most_shown > 1; });
   const auto list = [&](const SetElementList& some) {
     std::vector<std::string> items;
     for (const SetElement* element : some) items.push_back(evidence.edn(element->add->asked));

@@ -157,7 +157,7 @@ std::string lasts(long milliseconds, const std::function<long()>& call) {
 }
 
 void count_signal(int signal, int flags) {
-  struct sigaction action {};
+  struct sigaction action{};
   action.sa_handler = [](int number) { ++signal_counts[static_cast<std::size_t>(number)]; };
   action.sa_flags = flags;
   must(sigaction(signal, &action, nullptr));

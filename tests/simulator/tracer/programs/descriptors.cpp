@@ -33,7 +33,7 @@ void pipe_to_its_end() {
   SHOW(get(pipe.in));
   SHOW(state(pipe.in));
   SHOW(get(pipe.in));
-  struct stat status {};
+  struct stat status{};
   SHOW(fstat(pipe.in, &status) == 0 && S_ISFIFO(status.st_mode));
   SHOW(lseek(pipe.in, 0, SEEK_CUR));
 }

@@ -27,7 +27,7 @@ std::string contents(const char* path) {
 }
 
 struct stat status_of(const char* path) {
-  struct stat status {};
+  struct stat status{};
   must(lstat(path, &status));
   return status;
 }
@@ -144,7 +144,7 @@ void locks_on_whole_files() {
 
 void locks_on_ranges() {
   const int file = file_with("ranges", "");
-  struct flock range {};
+  struct flock range{};
   range.l_type = F_WRLCK;
   range.l_len = 10;
   const Pipe tried;

@@ -149,7 +149,7 @@ void writes_move_times() {
   const int file = must(open("timed", O_RDWR | O_CREAT | O_DSYNC, 0600));
   put(file, "old");
   const timespec long_ago[] = {{-5, 0}, {7, 0}};
-  struct stat status {};
+  struct stat status{};
   for (const char* name : {"folder", "timed"}) must(utimensat(AT_FDCWD, name, long_ago, 0));
   fstat(file, &status);
   say(std::to_string(status.st_atim.tv_sec) + " " + std::to_string(status.st_mtim.tv_sec));

@@ -16,7 +16,7 @@ int ticks_left = 0, tick_output = -1;
 sigjmp_buf after_fault;
 
 void handle(int signal, void (*handler)(int, siginfo_t*, void*), int flags = 0, sigset_t mask = set_of({})) {
-  struct sigaction action {};
+  struct sigaction action{};
   action.sa_sigaction = handler;
   action.sa_flags = flags | SA_SIGINFO;
   action.sa_mask = mask;

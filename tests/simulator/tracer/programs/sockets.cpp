@@ -124,7 +124,7 @@ void named_unix_socket() {
   SHOW(connect_to(client, name));
   SHOW(bind_to(listener, name));
   SHOW(name_of(listener).size);
-  struct stat status {};
+  struct stat status{};
   SHOW(stat("socket", &status) == 0 && S_ISSOCK(status.st_mode));
   SHOW(connect_to(client, name));
   SHOW(listen(listener, 1));
