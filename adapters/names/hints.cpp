@@ -200,7 +200,7 @@ std::string_view hinted_operation(std::string_view name) {
   const std::vector<std::string> parts = parts_of(name);
   std::set<std::string_view> meanings;
   for (const std::string& part : parts) {
-    const auto* const hint =
+    const auto hint =
         std::find_if(kOperationHints.begin(), kOperationHints.end(), [&](const auto& one) { return has_part_among({part}, one.second); });
     if (hint != kOperationHints.end()) meanings.insert(hint->first);
     if (hint == kOperationHints.end() && !has_part_among({part}, kPlainNouns)) return {};

@@ -414,7 +414,7 @@ std::optional<std::string> Names::call(std::string_view word) const {
 
 bool Names::is_member(std::string_view word) const {
   constexpr std::size_t kAlways = static_cast<std::size_t>(Field::node);  // what every operation has stands first
-  const auto* const always = kFieldNames.begin() + kAlways;
+  const auto always = kFieldNames.begin() + kAlways;
   if (!object_ || word.empty() || word == name_of(Field::result) || std::find(kFieldNames.begin(), always, word) != always) return false;
   const std::string asked = "." + std::string(word);
   const std::string_view text = object_->source();
