@@ -62,8 +62,10 @@ const run = (...options) => {
     return ended.stdout;
   }
 };
-const lines = run("check", "--json", "--report", join(folder, "report.html"), folder).trim().split("\n").map(JSON.parse);
-const pages = [...readFileSync(join(folder, "report.html"), "utf8").matchAll(/<script type="application\/json" class="history">(.*?)<\/script>/gs)].map((match) => JSON.parse(match[1]));
+// The module does not count anomalous reads, and the commands that it suggests do not repeat these options.
+const withoutOptions = (text) => text.replaceAll(" --json --no-counts", "");
+const lines = withoutOptions(run("check", "--json", "--no-counts", "--report", join(folder, "report.html"), folder)).trim().split("\n").map(JSON.parse);
+const pages = [...withoutOptions(readFileSync(join(folder, "report.html"), "utf8")).matchAll(/<script type="application\/json" class="history">(.*?)<\/script>/gs)].map((match) => JSON.parse(match[1]));
 if (lines.length !== pages.length || lines.length < Number(count)) throw new Error(`${lines.length} lines, ${pages.length} pages`);
 
 // The module has far shorter time limits than the program. With a slow clock, these do not make their pages differ.
