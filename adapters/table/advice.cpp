@@ -93,7 +93,7 @@ bool is_read_with_object(const ReadOptions& options, const std::string& name) {
 Mapping with_earlier_answers(const ReadOptions& options, const Mapping& more) {
   Mapping all;
   for (const auto& [clio, words] : options.columns) {
-    const auto replaces = [&clio = clio, &words = words](const auto& pair) {
+    const auto replaces = [&](const auto& pair) {
       const auto is_single = [](const std::string& word) {
         return word == "answer" || (names::is_field_name(word) && word != "ignore" && word != "error");
       };

@@ -47,7 +47,7 @@ Result<Rules, std::string> rules_of(const ReadOptions& options, const std::vecto
   Rules rules;
   for (const auto& [clio, words] : options.columns) {
     if (options.object && names::Names(options).has_operation(clio)) continue;
-    const auto refuse = [&clio = clio](const std::string& why) { return Unexpected("found " + shown(clio) + " in the mapping; " + why); };
+    const auto refuse = [&](const std::string& why) { return Unexpected("found " + shown(clio) + " in the mapping; " + why); };
     const std::size_t dot = clio.find('.');
     const std::string operation = dot == std::string::npos ? "" : operation_in_rule(options, clio.substr(0, dot));
     const std::string meaning = clio.substr(dot + 1);  // npos + 1 is 0
