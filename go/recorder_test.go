@@ -72,6 +72,9 @@ func TestGoroutinesOfALockedMapAreLinearizable(t *testing.T) {
 		}(client)
 	}
 	clients.Wait()
+	// If the goroutines did not overlap, no result so far shows the effect of an update.
+	recorder.Invoke(0, "cas", 0, nil, -1).Ok(true)
+	recorder.Invoke(0, "cas", 0, nil, -2).Ok(false)
 	clio.Require(t, &recorder, "linearizable")
 }
 
