@@ -14,7 +14,7 @@ namespace clio {
 class GraceAfterSignal {
  public:
   explicit GraceAfterSignal(std::atomic<bool>& over) {
-    thread_ = std::jthread([this, &over](const std::stop_token& stop) {
+    thread_ = std::jthread([&over](const std::stop_token& stop) {
       while (!StopOnSignal::asked().load() && sleep_unless_stopped(stop, std::chrono::milliseconds(50))) {
       }
       if (sleep_unless_stopped(stop, std::chrono::seconds(1))) over.store(true);

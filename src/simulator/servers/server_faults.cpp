@@ -89,7 +89,7 @@ void fit_partition(run::Fault& fault, const run::Scenario& config) {
 /// Checks an item that is neither "all" nor a fault of the user's, and returns it as the included store reads it.
 Result<std::string, std::string> item_of_store(const std::string& item, RuntimeKind runtime, const std::vector<std::string>& own) {
   const run::FaultType* const type = server_fault_of(item);
-  const std::string sets = type != nullptr && type->name == item ? std::string(type->in_servers.value_or("")) : item;
+  std::string sets = type != nullptr && type->name == item ? std::string(type->in_servers.value_or("")) : item;
   if (type == nullptr || !run::faults_named(sets)) return Unexpected(no_server_fault(item, runtime, own));
   if (!runtime_has(runtime, *type)) return Unexpected(needs_simulator(type->name));
   if (runtime != RuntimeKind::sim && item.starts_with("with_clients=")) return Unexpected<std::string>("with_clients needs --runtime sim");
