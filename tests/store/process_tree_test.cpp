@@ -28,7 +28,7 @@ char state_of(pid_t process) {
 }
 
 TEST(ProcessTree, SignalsAllThatACommandHasStarted) {
-  ClientProcess process = std::move(ClientProcess::start("sleep 60 & sleep 60 & wait", {})).value();
+  ClientProcess process = ClientProcess::start("sleep 60 & sleep 60 & wait", {}).value();
   const auto command = [] { return children_of(children_of(getpid()).front()); };  // below its guard
   const auto sleepers = [&] { return command().empty() ? std::vector<pid_t>() : children_of(command().front()); };
   while (sleepers().size() < 2) std::this_thread::yield();
@@ -51,7 +51,7 @@ TEST(ProcessTree, TellsWhoHoldsAConnection) {
   EXPECT_NE(connection, 0u);
   const auto holds = [&](const std::vector<std::uint64_t>& sockets) { return std::count(sockets.begin(), sockets.end(), connection) > 0; };
   EXPECT_TRUE(holds(sockets_of_descendants(getppid()))) << "this process does, and its parent has started it";
-  const ClientProcess other = std::move(ClientProcess::start("sleep 60", {})).value();
+  const ClientProcess other = ClientProcess::start("sleep 60", {}).value();
   while (holds(other.sockets())) std::this_thread::yield();  // until it has become a program of its own
   EXPECT_EQ(connection_between(to, to), 0u);
 }

@@ -8,7 +8,7 @@ namespace clio {
 namespace {
 
 std::shared_ptr<const UserObject> text(const std::string& workload) {
-  return std::move(lua_object("store.lua", "function get() end function put() end reads = { 'get' } " + workload)).value();
+  return lua_object("store.lua", "function get() end function put() end reads = { 'get' } " + workload).value();
 }
 
 TEST(ObjectWorkload, SaysWhatIsAskedNext) {
