@@ -1,17 +1,28 @@
 #!/usr/bin/env bash
 # Tests Clio for arm64 on Debian 12 for x86-64, in build-arm64. The emulated machine has no network device and no disk.
+# It cross-compiles with Clang 22 against conda-forge's libraries of GCC 16 for arm64, so it needs micromamba.
 # usage: tests/arm64/run.sh [STEP...]    by default all of: fetch build checker pack boot. `tracer` only compiles that, for CI.
 # `checker` compares with build/bin/clio. CLIO_CHECKS chooses among the checks of inside.sh, and CLIO_KERNELS among the kernels.
 # shellcheck disable=SC2317  # steps are called by name
 set -euo pipefail
 cd "$(dirname "$0")/../.."
+. scripts/toolchain.sh
 work=$PWD/build-arm64
 root=$work/root
+gcc=$PWD/build-tools/gcc-arm64
+
+# Sets `cross` to Clang's options for arm64.
+install_compiler() {
+  scripts/install-dependencies.sh --cross
+  conda_install gcc-arm64 --platform linux-aarch64 gxx_impl_linux-aarch64=16
+  cross=(--target=aarch64-linux-gnu "--gcc-install-dir=$(echo "$gcc"/lib/gcc/*/16*)")
+}
 
 step_tracer() {
-  scripts/install-dependencies.sh --cross
+  install_compiler
   find src/simulator/tracer -name '*.cpp' ! -name unavailable.cpp ! -name x86_64.cpp -printf '#include "%p"\n' | sort |
-    aarch64-linux-gnu-g++ -std=c++20 -Wall -Werror -Wno-psabi -Wno-subobject-linkage -I. -include src/simulator/tracer/processor/aarch64_calls.hpp -x c++ -c -o /dev/null -
+    clang++-22 "${cross[@]}" --sysroot=/usr/aarch64-linux-gnu -idirafter /usr/include -std=c++23 -Wall -Werror -I. \
+      -include src/simulator/tracer/processor/aarch64_calls.hpp -x c++ -c -o /dev/null -
 }
 
 # unpack SUITE FOLDER PACKAGE...: with their dependencies, and without running any of their scripts.
@@ -23,23 +34,28 @@ unpack() {
 }
 
 step_fetch() {
-  scripts/install-dependencies.sh --cross --emulator
+  install_compiler
+  scripts/install-dependencies.sh --emulator
   mkdir -p "$work"
-  unpack bookworm "$root" libstdc++-12-dev libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev \
+  unpack bookworm "$root" libc6-dev libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev \
     libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev libgtest-dev python3 bash dash coreutils diffutils grep sed gzip procps mount iproute2 \
     libutfcpp-dev libutf8proc-dev liburiparser-dev libarchive-dev liblzma-dev libbz2-dev netbase libc-bin binutils cmake
   # Absolute links would lead out of the tree.
   find "$root" -type l -lname '/*' -print0 | while read -rd '' link; do ln -sfnr "$root$(readlink "$link")" "$link"; done
+  cp "$gcc"/lib/libstdc++.so.6 "$root/usr/lib/aarch64-linux-gnu"
+  cp "$gcc"/lib/libgcc_s.so.1 "$root/lib/aarch64-linux-gnu"
   /usr/bin/python3 -m compileall -q "$root"/usr/lib/python3.*
   unpack trixie "$work/linux-6.12" linux-image-arm64 linux-image-arm64-16k
   unpack bookworm "$work/linux-6.1" linux-image-cloud-arm64
 }
 
 step_build() {
+  install_compiler
   cmake --preset release -B "$work" -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 -DCMAKE_SYSROOT="$root" \
-    -DCMAKE_C_COMPILER=aarch64-linux-gnu-gcc -DCMAKE_CXX_COMPILER=aarch64-linux-gnu-g++ -DCMAKE_CROSSCOMPILING_EMULATOR="qemu-aarch64;-L;$root" \
+    -DCMAKE_C_COMPILER=clang-22 -DCMAKE_CXX_COMPILER=clang++-22 -DCMAKE_{C,CXX}_FLAGS="${cross[*]}" -DCMAKE_CROSSCOMPILING_EMULATOR="qemu-aarch64;-L;$root" \
     -DCMAKE_FIND_ROOT_PATH_MODE_{LIBRARY,INCLUDE,PACKAGE}=ONLY -DCMAKE_FIND_ROOT_PATH_MODE_PROGRAM=NEVER >/dev/null
   GOARCH=arm64 cmake --build "$work" --target clio clio_tracer_tests raftkv races-store races-client clio_races_raft
+  clang-22 "${cross[@]}" --sysroot="$root" -O1 -mbranch-protection=standard -o "$work/bin/features" tests/arm64/features.c
 }
 
 step_checker() {
@@ -57,7 +73,6 @@ step_checker() {
 step_pack() {
   rm -rf "$root$PWD"
   mkdir -p "$root$PWD" "$root"/{proc,sys,dev,tmp}
-  aarch64-linux-gnu-gcc -O1 -mbranch-protection=standard -o "$work/bin/features" tests/arm64/features.c
   cp -r --parents tests/{arm64,raft,races} cmake python docs/ci/clio build-arm64/bin build-arm64/src/apps/launcher/launcher "$root$PWD"
   (cd "$root" && find . \( -path ./usr/include -o -path ./usr/share/doc -o -path ./usr/share/locale -o -path ./var -o -name '*.a' \) -prune -o -print |
     cpio --quiet -o -H newc) >"$work/initramfs"
