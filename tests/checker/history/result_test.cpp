@@ -11,9 +11,10 @@ namespace {
 using Parsed = Result<std::unique_ptr<int>, std::string>;
 
 TEST(Results, AreStandardExpectedValues) {
-  std::expected<std::unique_ptr<int>, std::string> standard = Parsed(std::make_unique<int>(7));
+  const Parsed parsed = std::make_unique<int>(7);
+  const std::expected<std::unique_ptr<int>, std::string>& standard = parsed;
   EXPECT_EQ(**standard, 7);
-  EXPECT_EQ(*Parsed(std::move(standard)).value(), 7);
+  EXPECT_EQ(*parsed.value(), 7);
   EXPECT_EQ(Parsed(std::unexpected("no number")).error(), "no number");
 }
 
