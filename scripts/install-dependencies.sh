@@ -32,7 +32,7 @@ for wanted in "$@"; do
     --templates) packages+=(curl python3-kubernetes python3-yaml shellcheck) ;;  # for the tests of the CI templates
     --node) ;;
     --disks) packages+=(e2fsprogs xfsprogs mount) ;;  # for the test on images of ext4 and XFS
-    --cross) packages+=(g++-aarch64-linux-gnu) ;;  # these two are for tests/arm64
+    --cross) packages+=(clang-22 llvm-22 binutils-aarch64-linux-gnu libc6-dev-arm64-cross) ;;  # these two are for tests/arm64
     --emulator) packages+=(qemu-user qemu-system-arm mmdebstrap cpio golang-go) ;;
     --debootstrap) packages+=(debootstrap git) ;;
     --browser) browser=(chromium chromium-driver) ;;

@@ -14,7 +14,8 @@ version=$(sed -n 's/^project(clio VERSION \([0-9.]*\).*/\1/p' CMakeLists.txt)
 mkdir -p "$out"
 
 scripts/install-dependencies.sh --clients
-scripts/playground.sh  # first, because the packages hold its page
+# The packages contain the playground. CLIO_PAGE names one that is already built.
+if [[ -n ${CLIO_PAGE:-} ]]; then install -D -m 644 "$CLIO_PAGE" build/clio.html; else scripts/playground.sh; fi
 cmake --preset release -DCLIO_BUILD_TESTS=OFF >/dev/null
 cmake --build build --target all clio-redis clio-etcd clio-postgres clio-zookeeper  # by name, so that none is left out
 
