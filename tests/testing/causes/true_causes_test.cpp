@@ -84,9 +84,9 @@ class JudgedCauses {
 
   void add(const AnomalyList& list, CauseTables& tables) const {
     for (const AnomalousOperation& one : list.operations) {
-      const MissedUpdate own = missed_update(history_, one.op, *list.model, one.counterexample);
-      const Diagnosis traced = by_trace_.diagnose(own, *list.model, one.counterexample);
-      const Diagnosis untraced = by_history_.diagnose(own, *list.model, one.counterexample);
+      const MissedUpdate miss = missed_update(history_, one.op, *list.model, one.counterexample);
+      const Diagnosis traced = by_trace_.diagnose(miss, *list.model, one.counterexample);
+      const Diagnosis untraced = by_history_.diagnose(miss, *list.model, one.counterexample);
       const OpId missed = by_history_.of(one.op, *list.model, one.counterexample).missed;
       const std::string where = where_ + ", " + std::string(list.model->id) + ", operation " + std::to_string(index(one.op)) + ", missed " +
                                 std::to_string(index(missed));
