@@ -31,8 +31,11 @@ void add_if_token(LockTokens& tokens, OpId op, const Value& value) {
   tokens.emplace(op, LockToken{{static_cast<std::int64_t>(digits.size()), digits}, value});
 }
 
-/// True for "fence" or "lock_token", but not for "token_ttl".
-bool names_only_a_token(std::string_view word) { return word.ends_with("token") || word.ends_with("fence") || word.ends_with("fencing"); }
+/// True for "fence_id" or "lock_token", but not for "session_token" or "fence_ttl".
+bool names_only_a_token(std::string_view word) {
+  const bool is_duration = word.contains("ttl") || word.contains("time");
+  return word == "token" || word == "locktoken" || (word.contains("fenc") && !is_duration);
+}
 
 /// Returns the numbers of each field whose name mentions a fence or a token, or else the bare results that do not repeat the argument.
 /// A constant, such as a status code, counts only if its name leaves no doubt.

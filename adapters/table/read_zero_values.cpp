@@ -189,7 +189,8 @@ void TableReader::restore_zero_cells() {
     Cell& text = cells_[zero.column];
     const bool is_flag = zero.column == columns_.of(Field::success) || zero.column == columns_.of(Field::result);
     const bool is_omitted = is_flag ? text.type == Cell::Type::missing : text.text.empty();  // an unknown column only raises a doubt
-    if ((zero.omitted & bit) != 0 && is_omitted) text = {Cell::Type::json, "false"};
+    const bool has_other_flag = zero.column == columns_.of(Field::success) && *kind == Kind::cas && cell(Field::result).text == "true";
+    if ((zero.omitted & bit) != 0 && is_omitted && !has_other_flag) text = {Cell::Type::json, "false"};
     if ((zero.unused & bit) != 0) text = {};
   }
 }

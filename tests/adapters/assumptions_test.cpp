@@ -27,6 +27,7 @@ TEST(Assumptions, TokensThatDoNotIncreaseGetNoPass) {
   for (const auto& tokens : std::vector<std::vector<std::string>>{{"7", "9", "5"},
                                                                   {"6", "7", "7"},
                                                                   {"{:fence 1}", "{:fence 1}"},
+                                                                  {"{:fence-id 1}", "{:fence-id 1}"},
                                                                   {"{:fence 2}", "{:client 4, :fence 1}"},
                                                                   {R"("10")", R"("9")"}}) {
     EXPECT_TRUE(answer_to(jepsen_grants(tokens)).says("fencing tokens")) << tokens.back();
@@ -44,8 +45,13 @@ TEST(Assumptions, TokensThatDoNotIncreaseGetNoPass) {
 }
 
 TEST(Assumptions, OtherResultsOfAnAcquireAreNotTokens) {
-  for (const auto& results : std::vector<std::vector<std::string>>{
-           {"1", "1"}, {"200", "200"}, {"{:token-ttl 30}", "{:token-ttl 30}"}, {"true", "true"}, {"2", "3"}, {R"("9")", R"("10")"}})
+  for (const auto& results : std::vector<std::vector<std::string>>{{"1", "1"},
+                                                                   {"200", "200"},
+                                                                   {"{:token-ttl 30}", "{:token-ttl 30}"},
+                                                                   {"{:session-token 4, :fence 1}", "{:session-token 4, :fence 2}"},
+                                                                   {"true", "true"},
+                                                                   {"2", "3"},
+                                                                   {R"("9")", R"("10")"}})
     EXPECT_EQ(answer_to(jepsen_grants(results)).verdict, "satisfied") << results.back();
   EXPECT_EQ(answer_to(jepsen_grants({"4", "4"}, "4")).verdict, "satisfied") << "the name of the lock";
 }

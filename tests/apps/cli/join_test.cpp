@@ -68,6 +68,8 @@ TEST_F(JoinedLogs, FollowTheRulesOfTheirConcatenation) {
       {{R"("write","value":5)", R"("read","value":5,"exists":true)", R"("delete")"}, {R"("read","value":0)"}, 0},
       {{R"("add","value":1)", R"("add","value":-1)"}, {R"("read","value":0)"}, 0},
       {{R"("write","value":1)", R"("cas","expected":1,"value":2,"swapped":true)"}, {R"("cas","expected":7,"value":8)"}, 0},
+      {{R"("cas","expected":null,"value":8,"swapped":true)"}, {R"("cas","expected":null,"value":9,"result":true)"}, 1},
+      {{R"("cas","expected":null,"value":8,"swapped":true)"}, {R"("cas","expected":8,"value":9,"result":true)"}, 0},
       {{R"("read","value":"")", R"("write","value":"a")", R"("delete")"}, {R"("write","value":"")", R"("read","value":"")"}, 0}};
   for (const char* process : {"client", "process"}) {  // with the second name, a file without a flag looks like the native format
     for (const Case& one : cases) {
