@@ -205,6 +205,27 @@ void require_no_empty_string(const std::vector<JoinedFile>& files) {
   }
 }
 
+/// Many writers of CSV leave a cell empty both for no value and for "".
+void require_clear_empty_cells(const std::vector<JoinedFile>& files) {
+  const auto is_csv = [](const JoinedFile& file) { return file.format->id == "csv"; };
+  if (std::ranges::all_of(files, is_csv) || std::ranges::none_of(files, is_csv)) return;
+  std::map<Value, const JoinedFile*> empty_strings, empty_cells;  // by key
+  for (const JoinedFile& file : files) {
+    const History& history = file.history;
+    for (const OpId op : all_operations(history)) {
+      const bool found_nothing = history.kind(op) == Kind::read && history.status(op) == Status::ok && history.value(op) == kNull;
+      const bool is_empty = is_csv(file) ? found_nothing : history.value_at(history.value(op)) == Value("");
+      if (is_empty) (is_csv(file) ? empty_cells : empty_strings).try_emplace(history.key_name(history.key(op)), &file);
+    }
+  }
+  for (const auto& [key, table] : empty_cells) {
+    if (!empty_strings.contains(key)) continue;
+    throw CannotJoin(empty_strings.at(key)->path + " has the empty string for the key " + key.to_json() + ", so an empty read in " +
+                     table->path +
+                     " may be that string or no value. Write \"\" in the cells that are strings, and add --columns exact=COLUMN");
+  }
+}
+
 void require_exact_numbers(const std::vector<JoinedFile>& files, const History& joined_history, const ReadOptions& reading) {
   std::vector<InputText> inputs;
   for (const JoinedFile& file : files) {
@@ -322,7 +343,9 @@ class Joiner {
     const std::vector<std::string> settled = known.spelled_columns();
     for (const bool of_keys : {true, false}) {
       const auto settles = [&](const std::string& column) { return (known.field(column) == names::Field::key) == of_keys; };
-      if (std::none_of(settled.begin(), settled.end(), settles)) require_same_words(files_, of_keys);
+      if (std::any_of(settled.begin(), settled.end(), settles)) continue;
+      require_same_words(files_, of_keys);
+      if (!of_keys) require_clear_empty_cells(files_);
     }
     const Header& first = files_.front().history.header();
     HistoryBuilder builder(Header{.object = first.object, .initial = first.initial, .initial_of = first.initial_of, .user = first.user});

@@ -117,6 +117,14 @@ TEST_F(JoinedLogs, AskIfOnlyOneWriterStoresTheEmptyString) {
   EXPECT_EQ(join("linearizable", ann, bob, {"--initial", "null"}), 0) << said_;
 }
 
+TEST_F(JoinedLogs, AskIfAnEmptyCellMayBeTheEmptyString) {
+  const std::string ann = folder_.write("a.jsonl", R"({"client":"a","op":"write","key":"k","value":"","start":1001,"end":1002})");
+  const auto bob = [&](const std::string& cell) { return table("b.csv", "b,read,k," + cell + ",1003,1004\n"); };
+  EXPECT_EQ(join("linearizable", ann, bob("")), 2) << said_;
+  EXPECT_EQ(join("linearizable", ann, bob(""), {"--columns", "exact=value"}), 1) << said_;
+  EXPECT_EQ(join("linearizable", ann, bob("\"\""), {"--columns", "exact=value"}), 0) << said_;
+}
+
 TEST_F(JoinedLogs, MayBeIndentedArrays) {
   const auto array = [&](const std::string& name, const char* operation, int value, int start) {
     nlohmann::json rows;
