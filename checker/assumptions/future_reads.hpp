@@ -9,7 +9,7 @@
 
 namespace clio {
 
-/// Decides models without reads from the future. That is a read of a write that was called after the read had returned
+/// Decides models without reads from the future. Such a read returns a write that was called after the read had returned
 /// (docs/semantics.md, "Reads from the future"). Lifetime: borrows its arguments.
 class FutureReadCheck {
  public:
