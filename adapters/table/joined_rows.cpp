@@ -88,21 +88,25 @@ bool JoinedRows::Layout::may_share_writer(const Layout& other, const names::Name
          std::none_of(fields.begin(), fields.end(), differs);
 }
 
-/// An encoder of JSON may omit any data. A table that was made from such JSON has no column for a flag that was never true.
-bool JoinedRows::Layout::may_be_omitted(std::size_t column, const names::Names& known) const {
+/// An encoder of JSON may omit any zero value. It may also omit a flag that is false, but a file that never has the flag may just as well
+/// come from a program that does not log it. So that cell is empty, and the reader asks about it.
+std::optional<Cell> JoinedRows::Layout::cell_of_other_files(std::size_t column, const names::Names& known) const {
   const std::optional<Field> field = known.field(names[column]);
-  if (!has_header_row)
-    return !is_one_of(field,
-                      {Field::process, Field::op, Field::key, Field::call, Field::response, Field::time, Field::duration, Field::type});
-  const auto is_true = [](const std::string& word) { return names::plain_word(word) == "true"; };
-  const auto is_true_or_blank = [&](const std::string& word) { return is_true(word) || is_blank({Cell::Type::bare, word}); };
-  const auto& all = words[column];
-  return (!field || field == Field::success) && std::any_of(all.begin(), all.end(), is_true) &&
-         std::all_of(all.begin(), all.end(), is_true_or_blank);
+  std::set<std::string> said;
+  for (const std::string& word : words[column]) {
+    if (!is_blank({Cell::Type::bare, word})) said.insert(names::plain_word(word));
+  }
+  const bool may_be_flag = !field || is_one_of(field, {Field::success, Field::result});
+  if (may_be_flag && said == std::set<std::string>{"true"}) return Cell{Cell::Type::bare, ""};
+  const bool is_explicit_flag = may_be_flag && said.contains("false");
+  const bool is_structure =
+      is_one_of(field, {Field::process, Field::op, Field::key, Field::call, Field::response, Field::time, Field::duration, Field::type});
+  if (has_header_row || is_explicit_flag || is_structure) return std::nullopt;
+  return Cell();
 }
 
 JoinedRows::Sample JoinedRows::sample_for(const Source& source, const names::Names& names) const {
-  Sample sample{.names = source.names(), .rows = {}, .absent = {source.names_line() != 0 ? Cell::Type::bare : Cell::Type::missing, ""}};
+  Sample sample{.names = source.names(), .rows = {}, .absent = std::vector<Cell>(source.names().size())};
   const auto own = std::find_if(layouts_.begin(), layouts_.end(), [&](const Layout& known) { return known.is_that_of(source); });
   const Layout of_pipe{.names = source.names(), .has_header_row = source.names_line() != 0};  // a pipe is not sampled
   for (const Layout& layout : layouts_) {
@@ -112,10 +116,14 @@ JoinedRows::Sample JoinedRows::sample_for(const Source& source, const names::Nam
     for (std::size_t c = 0; c < layout.names.size(); ++c) {
       const auto named = std::find(sample.names.begin(), sample.names.end(), layout.names[c]);
       const std::size_t place = layout.is_that_of(source) ? c : static_cast<std::size_t>(named - sample.names.begin());
-      if (place == sample.names.size() && !layout.may_be_omitted(c, names)) continue;
-      if (place == sample.names.size()) sample.names.push_back(layout.names[c]);
+      if (place == sample.names.size()) {
+        const std::optional<Cell> absent = layout.cell_of_other_files(c, names);
+        if (!absent) continue;
+        sample.names.push_back(layout.names[c]);
+        sample.absent.push_back(*absent);
+      }
       for (std::size_t r = 0; r < layout.rows.size(); ++r) {
-        sample.rows[first + r].resize(sample.names.size(), sample.absent);
+        sample.rows[first + r].resize(sample.names.size());
         sample.rows[first + r][place] = layout.rows[r][c];
       }
     }

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <deque>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -20,7 +21,7 @@ class JoinedRows {
   struct Sample {
     std::vector<std::string> names;       ///< the file's own columns, followed by those that only other files have
     std::vector<std::vector<Cell>> rows;  ///< borrows the texts from JoinedRows
-    Cell absent;                          ///< what a row has in a column that its file lacks: nothing in JSON, and an empty cell in CSV
+    std::vector<Cell> absent;             ///< by column: the cell of one of the file's own rows that lacks it
   };
 
   [[nodiscard]] bool is_sampling() const { return is_sampling_; }
@@ -46,8 +47,8 @@ class JoinedRows {
     }
     /// False if the files differ in format or structure, or name a field differently. Each may have fields that the other lacks.
     [[nodiscard]] bool may_share_writer(const Layout& other, const names::Names& known) const;
-    /// True if another file of the same writer may lack this column because of its values.
-    [[nodiscard]] bool may_be_omitted(std::size_t column, const names::Names& known) const;
+    /// Returns what a file without this column has in it, or nothing if the column says nothing about such a file.
+    [[nodiscard]] std::optional<Cell> cell_of_other_files(std::size_t column, const names::Names& known) const;
   };
 
   [[nodiscard]] static bool adds_something(Layout& layout, std::string_view operation, const std::vector<Cell>& cells);

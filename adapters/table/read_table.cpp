@@ -197,7 +197,7 @@ bool TableReader::next_row() {
     columns_.select({});
     return false;
   }
-  if (cells_.size() < joined_sample_.names.size()) cells_.resize(joined_sample_.names.size(), joined_sample_.absent);
+  while (cells_.size() < joined_sample_.absent.size()) cells_.push_back(joined_sample_.absent[cells_.size()]);
   line_ = source_.line();
   spellings_.apply(cells_);
   for (std::size_t i = 0; i < joins_.size(); ++i) {

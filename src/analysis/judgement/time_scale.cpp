@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/text/digits.hpp"
+#include "checker/history/parts.hpp"
 
 namespace clio {
 namespace {
@@ -67,25 +68,22 @@ bool has_utc_offset(std::string_view line) {
   return line.starts_with('Z') || line.starts_with("UTC") || line.starts_with("GMT");
 }
 
-/// Extends the line to the one that closes its braces, as in indented JSON. Precondition: `line` is a part of `text`.
-std::string_view whole_object(std::string_view text, std::string_view line) {
-  constexpr std::size_t kBytesMax = 4096;  // a brace in a string must not make the search quadratic
-  const std::string_view rest = text.substr(static_cast<std::size_t>(line.data() - text.data()), std::max(kBytesMax, line.size()));
-  std::size_t end = rest.find('{') + 1;
-  for (int depth = 1; depth > 0 && end < rest.size(); ++end) depth += rest[end] == '{' ? 1 : rest[end] == '}' ? -1 : 0;
-  return rest.substr(0, std::max(end, line.size()));
-}
-
 }  // namespace
 
 std::optional<TimeScale> time_scale_of(const History& history, std::string_view text) {
   std::vector<std::string_view> lines{""};  // from 1
   for (std::size_t begin = 0; begin < text.size(); begin += lines.back().size() + 1)
     lines.push_back(text.substr(begin, text.find('\n', begin) - begin));
-  const bool is_array = text.find_first_not_of(" \t\r\n") == text.find('[');
-  const auto line_of = [&](OpId op) {
-    const std::string_view line = history.line(op) < lines.size() ? lines[history.line(op)] : "";
-    return is_array && line.find('{') != std::string_view::npos ? whole_object(text, line) : line;
+  std::vector<bool> begins_operation(lines.size());
+  for (const OpId op : all_operations(history)) begins_operation[history.line(op) < lines.size() ? history.line(op) : 0] = true;
+  // In indented JSON, an operation's line has only its opening brace, and its fields follow until the next operation.
+  const auto line_of = [&](OpId op) -> std::string_view {
+    const std::size_t first = history.line(op);
+    if (first == 0 || first >= lines.size()) return "";
+    std::size_t last = first;
+    const bool is_open = std::ranges::count(lines[first], '{') > std::ranges::count(lines[first], '}');
+    while (is_open && last + 1 < lines.size() && !begins_operation[last + 1]) ++last;
+    return {lines[first].begin(), lines[last].end()};
   };
   std::uint32_t scales = kEveryScale;
   for (std::size_t i = 0; i < history.size() && scales != 0; ++i) {

@@ -60,14 +60,24 @@ TEST_F(JoinedLogs, FollowTheRulesOfTheirConcatenation) {
   struct Case {
     std::vector<std::string> ann, bob;  // the fields that vary; bob's operations come later
     int status;
+    std::string answer = {};  // to the question about a flag that bob never has
   };
   const std::vector<Case> cases{
-      {{R"("write","value":0)", R"("read","value":0,"found":true)"}, {R"("read","value":0)"}, 1},
-      {{R"("write","value":0)", R"("read","value":0,"found":true)"}, {R"("read","value":0)", R"("write","value":3,"duration":5)"}, 1},
-      {{R"("write","value":0)", R"("read","value":0,"found":true)"}, {R"("read","value":0)", R"("write","value":3,"type":"x")"}, 1},
-      {{R"("write","value":5)", R"("read","value":5,"exists":true)", R"("delete")"}, {R"("read","value":0)"}, 0},
+      {{R"("write","value":0)", R"("read","value":0,"found":true)"}, {R"("read","value":0)"}, 1, "read.no=found:"},
+      {{R"("write","value":0)", R"("read","value":0,"found":true)"},
+       {R"("read","value":0)", R"("write","value":3,"duration":5)"},
+       1,
+       "read.no=found:"},
+      {{R"("write","value":0)", R"("read","value":0,"found":true)"},
+       {R"("read","value":0)", R"("write","value":3,"type":"x")"},
+       1,
+       "read.no=found:"},
+      {{R"("write","value":5)", R"("read","value":5,"exists":true)", R"("delete")"}, {R"("read","value":0)"}, 0, "read.no=exists:"},
       {{R"("add","value":1)", R"("add","value":-1)"}, {R"("read","value":0)"}, 0},
-      {{R"("write","value":1)", R"("cas","expected":1,"value":2,"swapped":true)"}, {R"("cas","expected":7,"value":8)"}, 0},
+      {{R"("write","value":1)", R"("cas","expected":1,"value":2,"swapped":true)"},
+       {R"("cas","expected":7,"value":8)"},
+       0,
+       "cas.no=swapped:"},
       {{R"("cas","expected":null,"value":8,"swapped":true)"}, {R"("cas","expected":null,"value":9,"result":true)"}, 1},
       {{R"("cas","expected":null,"value":8,"swapped":true)"}, {R"("cas","expected":8,"value":9,"result":true)"}, 0},
       {{R"("read","value":"")", R"("write","value":"a")", R"("delete")"}, {R"("write","value":"")", R"("read","value":"")"}, 0}};
@@ -85,7 +95,11 @@ TEST_F(JoinedLogs, FollowTheRulesOfTheirConcatenation) {
       const std::string ann = lines("ann", one.ann), bob = lines("bob", one.bob);
       const int status = check({"-m", "linearizable", folder_.write("all.jsonl", ann + bob)});
       EXPECT_TRUE(status == one.status || process == std::string("process")) << ann << bob << said_;
-      EXPECT_EQ(join("linearizable", folder_.write("a.jsonl", ann), folder_.write("b.jsonl", bob)), status) << ann << bob << said_;
+      const std::string a = folder_.write("a.jsonl", ann), b = folder_.write("b.jsonl", bob);
+      EXPECT_EQ(join("linearizable", a, b), one.answer.empty() ? status : 2) << ann << bob << said_;
+      if (one.answer.empty()) continue;
+      EXPECT_TRUE(said_.contains(one.answer)) << said_;
+      EXPECT_EQ(join("linearizable", a, b, {"--columns", one.answer}), one.status) << ann << bob << said_;
     }
   }
 }
@@ -96,7 +110,9 @@ TEST_F(JoinedLogs, ShareTheirRulesIfOneLacksAFieldOrHasAnother) {
   for (const std::string extra : {R"("duration":5)", R"("type":"x")"}) {
     const std::string bob = folder_.write("b.jsonl", R"({"client":2,"op":"write","key":"k","value":3,)" + extra + "}\n" +
                                                          R"({"client":2,"op":"read","key":"k","value":0,)" + extra + "}\n");
-    EXPECT_EQ(join("sequential", ann, bob), 1) << extra << said_;
+    EXPECT_EQ(join("sequential", ann, bob), 2) << extra << said_;
+    EXPECT_EQ(join("sequential", ann, bob, {"--columns", "read.no=found:"}), 1) << extra << said_;
+    EXPECT_EQ(join("sequential", ann, bob, {"--columns", "read.ok=found:"}), 0) << extra << said_;
   }
 }
 
@@ -129,8 +145,13 @@ TEST_F(JoinedLogs, MayBeIndentedArrays) {
   const auto array = [&](const std::string& name, const char* operation, int value, int start) {
     nlohmann::json rows;
     for (const std::string& client : {name, name + "2"})
-      rows.push_back({{"client", client}, {"op", operation}, {"key", "k"}, {"value", value}, {"start", start}, {"end", start + 1}});
-    return folder_.write(name + ".json", rows.dump(2));
+      rows.push_back({{"client", client},
+                      {"op", operation},
+                      {"key", "a}" + std::string(5000, 'b')},
+                      {"value", value},
+                      {"start", start},
+                      {"end", start + 1}});
+    return folder_.write(name + ".json", (name == "ann" ? rows : nlohmann::json{{"ops", rows}}).dump(2));
   };
   EXPECT_EQ(join("linearizable", array("ann", "write", 7, 1001), array("bob", "read", 7, 1003)), 0) << said_;
   EXPECT_EQ(join("linearizable", array("ann", "write", 7, 1003), array("bob", "read", 7, 1001)), 1) << said_;
