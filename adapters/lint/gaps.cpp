@@ -229,8 +229,7 @@ Warning warning_of(const Need& need) { return {std::string(need.code), std::stri
 
 bool is_like_a_lock(const UserObject& object) {
   const auto reads = [&](const std::string& operation) { return object.only_reads(operation); };
-  return object.source().find("blocked") != std::string::npos &&
-         std::none_of(object.operations().begin(), object.operations().end(), reads);
+  return object.source().contains("blocked") && std::none_of(object.operations().begin(), object.operations().end(), reads);
 }
 
 bool is_lock(const History& history) {

@@ -46,7 +46,7 @@ std::map<std::string, LockTokens> tokens_of_acquires(const History& locks, const
     const Value request = calls.value_at(calls.expected(op)), result = calls.value_at(calls.value(op));
     const auto add_named = [&](const std::string& name, const Value& member) {
       const std::string word = names::plain_word(name);
-      if (word.find("fenc") != std::string::npos || word.find("token") != std::string::npos) add_if_token(fields[word], op, member);
+      if (word.contains("fenc") || word.contains("token")) add_if_token(fields[word], op, member);
     };
     result.each_member(add_named);
     request.each_member(add_named);

@@ -35,7 +35,7 @@ std::optional<LintFinding> look_for_missing_answers(const History& history) {
   for_each_ok_call(history, false, [&](OpId, std::string_view operation, const Value& request) {
     if (!expects_answer.contains(operation)) expects_answer.emplace(operation, object.only_reads(operation));
     request.each_member([&](const std::string& name, const Value&) {
-      if (!stray.contains(name)) stray.emplace(name, name != "op" && name != "key" && object.source().find(name) == std::string::npos);
+      if (!stray.contains(name)) stray.emplace(name, name != "op" && name != "key" && !object.source().contains(name));
     });
   });
   if (expects_answer.empty()) return std::nullopt;

@@ -22,7 +22,7 @@ struct RequestMember {
 /// A member that only the workload sets may be meant for the server alone.
 bool is_unread(const UserObject& script, const std::string& name) {
   if (name == "op" || name == "key" || name == "final") return false;
-  const auto sets = [&](const char* before) { return script.source().find(before + name + " = ") != std::string::npos; };
+  const auto sets = [&](const char* before) { return script.source().contains(before + name + " = "); };
   return !sets(", ") && !sets("{ ") && !lua::may_read_member(script.source(), name);
 }
 

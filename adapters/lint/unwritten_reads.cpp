@@ -64,7 +64,7 @@ std::string as_argument(const Value& value) {
 
 /// Whether Clio started the store of this run, which it does in empty folders.
 bool started_by_clio(const History& history) {
-  const bool ran_already = history.header().name.starts_with("clients, ") || history.header().about.find(" --at ") != std::string::npos;
+  const bool ran_already = history.header().name.starts_with("clients, ") || history.header().about.contains(" --at ");
   return recorded_by_clio(history) && !ran_already;
 }
 

@@ -40,7 +40,7 @@ bool belongs_to_run(const std::string& file) {
 
 /// Maelstrom's history.edn of a kafka run lacks what the final polls returned. Its history.txt has it.
 std::optional<std::string> printed_kafka_history(const std::vector<std::string>& files, std::string_view beginning) {
-  if (beginning.find(":f :poll, :value [[:poll") == std::string_view::npos) return std::nullopt;
+  if (!beginning.contains(":f :poll, :value [[:poll")) return std::nullopt;
   const auto found = std::find_if(files.begin(), files.end(), [](const std::string& file) { return name_of(file) == "history.txt"; });
   if (found == files.end()) return std::nullopt;
   const Result<InputText, InputError> text = InputText::beginning(*found, kBeginningBytes);
@@ -127,7 +127,7 @@ bool is_log_of_run(const std::string& file, const Format& format) {
 
 /// Such as the notes of a nemesis. Only a log whose beginning has no invocation is read for this.
 bool is_log_without_operations(const std::string& file, std::string_view beginning) {
-  if (beginning.find("invoke") != std::string_view::npos) return false;
+  if (beginning.contains("invoke")) return false;
   const Format* const format = recognise("", beginning);
   if (format->id != "jepsen-log") return false;
   const Result<Loaded, std::vector<InputError>> loaded = load(file, format);
@@ -167,7 +167,7 @@ class Sorter {
 
  private:
   void sort(const std::string& file) {
-    const bool hidden = file.substr(root_.size()).find("/.") != std::string::npos;
+    const bool hidden = file.substr(root_.size()).contains("/.");
     const Format* called_so = recognise(file, {});
     if (hidden && called_so == nullptr) return;
     (is_history(file, called_so) ? contents_.histories : contents_.others).push_back(file);

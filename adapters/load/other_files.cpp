@@ -23,7 +23,7 @@ constexpr Packed kPacked[] = {{{"\xFD"
                               {"\x04\x22\x4D\x18", "lz4", "lz4 -dc"},
                               {"\x1F\x9D", "compress", "gunzip -c"}};
 
-bool has_zero(std::string_view bytes) { return bytes.find('\0') != std::string_view::npos; }
+bool has_zero(std::string_view bytes) { return bytes.contains('\0'); }
 
 /// Jepsen keeps the events in texts, too, beside its own file.
 std::string about_test(const std::string& path, const ReadOptions& options) {
@@ -41,7 +41,7 @@ std::string about_test(const std::string& path, const ReadOptions& options) {
 
 bool is_list_of_anomalies(std::string_view text) {
   const std::string_view first_line = text.substr(0, text.find('\n'));
-  const auto has = [&](std::string_view column) { return first_line.find(column) != std::string_view::npos; };
+  const auto has = [&](std::string_view column) { return first_line.contains(column); };
   return has("anomaly") && has("cause") && has("exact") && has("missed_operation");
 }
 
@@ -56,8 +56,7 @@ std::string about_other_file(std::string_view text, const std::string& path, con
   if (is_list_of_anomalies(text.substr(0, kBeginningBytes))) return "found a list that --anomalies wrote; expected a history";
   if (text.starts_with("JEPSEN") && has_zero(text.substr(6, 8))) return about_test(path, options);
   if (text.starts_with("PK\x03\x04") && has_zero(text.substr(4, 26))) {
-    return text.substr(0, 4096).find("[Content_Types].xml") != std::string_view::npos ||
-                   text.substr(0, 4096).find("mimetypeapplication/vnd.oasis") != std::string_view::npos
+    return text.substr(0, 4096).contains("[Content_Types].xml") || text.substr(0, 4096).contains("mimetypeapplication/vnd.oasis")
                ? "found a spreadsheet or another office document; expected text (save the sheet as CSV)"
                : "found a zip archive; expected text. Run: unzip -p " + pipe;
   }

@@ -66,7 +66,7 @@ std::string outline_of(std::string_view line) {
 }
 
 bool has_any_of(std::string_view text, std::initializer_list<std::string_view> parts) {
-  return std::any_of(parts.begin(), parts.end(), [&](std::string_view part) { return text.find(part) != std::string_view::npos; });
+  return std::any_of(parts.begin(), parts.end(), [&](std::string_view part) { return text.contains(part); });
 }
 
 bool begins_with_any_of(std::string_view text, std::initializer_list<std::string_view> parts) {
@@ -137,7 +137,7 @@ std::string encoding_rows(std::string_view text, const std::string& path) {
 
 std::span<const FormatSample> format_samples() { return kFormatSamples; }
 
-bool is_binary_data(std::string_view text) { return text.substr(0, kLookedAtBytes).find('\0') != std::string_view::npos; }
+bool is_binary_data(std::string_view text) { return text.substr(0, kLookedAtBytes).contains('\0'); }
 
 bool is_printed_objects(std::string_view text) {
   const std::string outline = outline_of(first_line_with_text(text).text);

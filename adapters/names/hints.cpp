@@ -43,7 +43,7 @@ std::vector<std::string> parts_of(std::string_view name) {
   std::size_t begin = 0;
   for (std::size_t end = 1; end <= name.size(); ++end) {
     const bool is_hump = end < name.size() && name[end] >= 'A' && name[end] <= 'Z' && name[end - 1] >= 'a' && name[end - 1] <= 'z';
-    if (end < name.size() && !is_hump && std::string_view(" _-./:").find(name[end]) == std::string_view::npos) continue;
+    if (end < name.size() && !is_hump && !std::string_view(" _-./:").contains(name[end])) continue;
     parts.push_back(" " + plain_word(name.substr(begin, end - begin)) + " ");
     begin = end;
   }
@@ -51,12 +51,12 @@ std::vector<std::string> parts_of(std::string_view name) {
 }
 
 bool has_part_among(const std::vector<std::string>& parts, std::string_view words) {
-  return std::any_of(parts.begin(), parts.end(), [&](const std::string& part) { return words.find(part) != std::string_view::npos; });
+  return std::any_of(parts.begin(), parts.end(), [&](const std::string& part) { return words.contains(part); });
 }
 
 bool contains_any_of(std::string_view text, std::initializer_list<std::string_view> phrases) {
   const std::string plain = plain_word(text);
-  return std::any_of(phrases.begin(), phrases.end(), [&](std::string_view phrase) { return plain.find(phrase) != std::string::npos; });
+  return std::any_of(phrases.begin(), phrases.end(), [&](std::string_view phrase) { return plain.contains(phrase); });
 }
 
 /// The plain name of a column without the objects around it, between blanks.
@@ -174,7 +174,7 @@ bool is_about_the_system(std::string_view text) {
       " host leader primary server replica peer member endpoint route shard region session connection pool reply response available table "
       "column database relation bucket container file process device method ";
   const std::vector<std::string> parts = parts_of(text);
-  const bool names_a_node = plain_word(text).find("nosuchnode") != std::string::npos;  // ZooKeeper's NoNode is a key
+  const bool names_a_node = plain_word(text).contains("nosuchnode");  // ZooKeeper's NoNode is a key
   return (names_a_node || has_part_among(parts, kSystem)) && !has_part_among(parts, kData);
 }
 
@@ -193,7 +193,7 @@ EventInName event_in(std::string_view name) {
 bool says_no_error(std::string_view text) {
   const std::string plain = plain_word(text);
   return plain == "none" || plain == "no" || plain == "undefined" || plain == "noerror" || text == "0.0" || plain == "false" ||
-         plain == "0" || plain == "00000" || (plain.empty() && text.find('{') == std::string_view::npos);
+         plain == "0" || plain == "00000" || (plain.empty() && !text.contains('{'));
 }
 
 std::string_view hinted_operation(std::string_view name) {

@@ -207,7 +207,7 @@ bool is_field_name(std::string_view word) {
 
 std::optional<std::string> half_width(std::string_view text) {
   constexpr std::size_t kBytes = 3;  // U+FF01 to U+FF5E are EF BC 81 to EF BD 9E
-  if (text.find('\xEF') == std::string_view::npos) return std::nullopt;
+  if (!text.contains('\xEF')) return std::nullopt;
   std::string half;
   bool any = false;
   for (std::size_t at = 0; at < text.size(); ++at) {
@@ -261,7 +261,7 @@ bool says_not_found(std::string_view text) {
   const std::string plain = plain_word(text);
   for (const std::string_view part : {"notfound", "nosuch", "nokey", "nonode", "notexist", "keyerror", "enoent", "redisnil", "norows",
                                       "cachemiss", "empty", "absent", "keymissing", "missingkey", "nonexist", "unknownkey"}) {
-    if (plain.find(part) != std::string::npos) return !is_about_the_system(text);
+    if (plain.contains(part)) return !is_about_the_system(text);
   }
   return plain == "404" || plain == "miss" || plain == "missing";
 }
@@ -326,7 +326,7 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
       add(statements_, clio, words, clio);
     } else if (const std::optional<Outcome> outcome = outcome_named(clio)) {
       add(outcomes_, clio, words, *outcome);
-    } else if (clio == "no" || clio.find('.') != std::string::npos) {
+    } else if (clio == "no" || clio.contains('.')) {
       has_rules_ = true;
       in_rules_.insert(in_rules_.end(), words.begin(), words.end());
     } else if (clio == "answer") {
@@ -420,7 +420,7 @@ bool Names::is_member(std::string_view word) const {
   const std::string_view text = object_->source();
   for (const char quote : {'"', '\''}) {  // op["lease-id"]
     const std::string indexed = std::string("op[") + quote + std::string(word) + quote;
-    if (text.find(indexed) != std::string_view::npos) return true;
+    if (text.contains(indexed)) return true;
   }
   for (std::size_t at = text.find(asked); at != std::string_view::npos; at = text.find(asked, at + 1)) {
     const char behind = at + asked.size() < text.size() ? text[at + asked.size()] : ' ';

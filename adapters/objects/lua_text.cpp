@@ -53,9 +53,7 @@ class Keeping {
   }
 
   /// Whether it names what an operation has besides its value, or may do so.
-  static bool asks_more(std::string_view name) {
-    return name.find("key") != name.npos || name.find("process") != name.npos || name.find('\\') != name.npos;
-  }
+  static bool asks_more(std::string_view name) { return name.contains("key") || name.contains("process") || name.contains('\\'); }
   std::size_t number(std::size_t i) {
     if (t_[i].type != Token::number || t_[i].as_written.size() > kDigitsMax) return 0;
     largest_ = std::max(largest_, static_cast<std::size_t>(std::stoul(std::string(t_[i].as_written))));
@@ -146,7 +144,7 @@ bool may_choose(std::string_view text) {
   return tokens.contain("choose") || tokens.contain("_ENV");
 }
 
-bool may_ask_who(std::string_view text) { return text.find("process") != text.npos || text.find("pairs(op)") != text.npos; }
+bool may_ask_who(std::string_view text) { return text.contains("process") || text.contains("pairs(op)"); }
 
 bool only_reads_members(std::string_view text, std::string_view table) {
   Tokens t(text);

@@ -35,7 +35,7 @@ bool ObjectWorkload::only_reads(const Value& operation) const {
 }
 
 bool ObjectWorkload::looks_at_session() const {
-  const auto has = [this](const std::string& word) { return text_.find(word) != std::string::npos; };
+  const auto has = [this](const std::string& word) { return text_.contains(word); };
   const auto names = [&](const std::string& member) { return has("." + member) || has('"' + member + '"') || has("'" + member + "'"); };
   return names("last") || names("process");
 }

@@ -90,7 +90,7 @@ class EtcdClient final : public Client {
       return answer(member, request).by(settings_.node_at(settings_.at[member]), revision_);
     } catch (const Lost& lost) {
       members_[member].reset();
-      if (!lost.sent && lost.why.find("use TLS") != std::string::npos) deny_if_plain(settings_.at[member], settings_.timeout_ms);
+      if (!lost.sent && lost.why.contains("use TLS")) deny_if_plain(settings_.at[member], settings_.timeout_ms);
       if (member == own_ && settings_.reads != "sticky") own_ = (own_ + 1) % members_.size();
       return lost.outcome();
     } catch (const Denied&) {

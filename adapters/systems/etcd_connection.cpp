@@ -37,8 +37,8 @@ Response receive(Stream& stream, const std::string& address, std::string& rest) 
 /// Describes an answer that is not etcd's JSON. It quotes a line of text, unless that may repeat the request's secrets.
 std::string description_of(const Response& response, const std::string& token) {
   const std::string line = response.body().substr(0, response.body().find_first_of("\r\n"));
-  const bool quoted = !line.empty() && line.size() <= kQuotedBytesMax && line.find('<') == std::string::npos &&
-                      line.find("password") == std::string::npos && (token.empty() || line.find(token) == std::string::npos);
+  const bool quoted = !line.empty() && line.size() <= kQuotedBytesMax && !line.contains('<') && !line.contains("password") &&
+                      (token.empty() || !line.contains(token));
   const std::string status = "HTTP " + std::to_string(response.result_int()) + " " + std::string(response.reason());
   return quoted ? status + ": " + line : status;
 }

@@ -13,7 +13,7 @@ struct Reply {
   Json json;                  ///< an object
   std::string error;          ///< the server's error message; empty if etcd executed the request
 
-  [[nodiscard]] bool says(std::string_view words) const { return error.find(words) != std::string::npos; }
+  [[nodiscard]] bool says(std::string_view words) const { return error.contains(words); }
 };
 
 /// A persistent HTTP connection to etcd's JSON gateway.

@@ -43,7 +43,7 @@ bool is_denial(const std::string& attempt) {
       // libpq and OpenSSL
       "no password supplied", "certificate", "private key", "alert unknown ca", "server does not support SSL", "channel binding",
       "authentication method", "invalid connection option", "invalid integer value", " value: \"", "definition of service", "service file"};
-  return std::any_of(kSigns.begin(), kSigns.end(), [&](const char* sign) { return attempt.find(sign) != std::string::npos; });
+  return std::any_of(kSigns.begin(), kSigns.end(), [&](const char* sign) { return attempt.contains(sign); });
 }
 
 /// Throws what libpq's message about a failed connection means.

@@ -102,8 +102,7 @@ class Redis final : public System {
   /// After a pause or a jump of its clock, Sentinel does nothing for 30 seconds (TILT). Once the faults are over, that only delays the
   /// final reads. Redis before 7.0 refuses the command, and takes its time.
   static void end_tilt(Connection sentinel) {
-    if (sentinel.ask({"INFO"}).text.find("sentinel_tilt:1") != std::string::npos)
-      (void)sentinel.ask({"SENTINEL", "DEBUG", "tilt-period", "1000"});
+    if (sentinel.ask({"INFO"}).text.contains("sentinel_tilt:1")) (void)sentinel.ask({"SENTINEL", "DEBUG", "tilt-period", "1000"});
   }
   /// Everything is on disk before a command is answered, as far as a process that is killed can lose it.
   [[nodiscard]] std::string server_file(std::size_t node) const {

@@ -75,7 +75,7 @@ Role role_in(const Reply& reply) {
 }
 
 std::string address_of(const std::string& host, const std::string& port) {
-  const bool ipv6 = host.find(':') != std::string::npos && !host.starts_with('[');
+  const bool ipv6 = host.contains(':') && !host.starts_with('[');
   return (ipv6 ? "[" + host + "]" : host) + ":" + port;
 }
 

@@ -74,7 +74,7 @@ class SentinelGroup final : public Group {
     std::vector<std::string> copies{primary_named_by(sentinel)};
     for (const Reply& replica : sentinel.require({"SENTINEL", "replicas", group_}).elements) {
       // Sentinel never forgets a replica, not even one that was removed long ago.
-      if (replica.member("flags").find("s_down") != std::string::npos) continue;
+      if (replica.member("flags").contains("s_down")) continue;
       copies.push_back(connections_.known_as(address_of(replica.member("ip"), replica.member("port"))));
     }
     std::ranges::sort(copies);
@@ -85,7 +85,7 @@ class SentinelGroup final : public Group {
     try {
       return Connection(address, access_, settings_.timeout_ms);
     } catch (const Denied& denied) {
-      if (denied.why.find("WRONGPASS") == std::string::npos && denied.why.find("NOAUTH") == std::string::npos) throw;
+      if (!denied.why.contains("WRONGPASS") && !denied.why.contains("NOAUTH")) throw;
       throw Denied{denied.why + " If Sentinel has a password of its own, put that into CLIO_SENTINEL_PASSWORD."};
     }
   }

@@ -234,7 +234,7 @@ bool speaks_tls(const std::string& address, int timeout_ms) {
     session.shake_hands();
     return true;
   } catch (const Denied& denied) {
-    return denied.why.find("alert") != std::string::npos;
+    return denied.why.contains("alert");
   } catch (const Lost&) {
     return false;
   }

@@ -111,7 +111,7 @@ std::string without_secrets(std::string text, const Access& access) {
 }
 
 std::string with_hint(const Denied& denied, const Access& access) {
-  const auto says = [&](const char* word) { return denied.why.find(word) != std::string::npos; };
+  const auto says = [&](const char* word) { return denied.why.contains(word); };
   const bool wants_password = says("NOAUTH") || says("WRONGPASS") || says("no password") || says("user name is empty");
   if (access.password || !wants_password || says("CLIO_PASSWORD")) return denied.why;
   return denied.why + "\nNo password was given. Set CLIO_PASSWORD, pass --password-file FILE, or write USER:PASSWORD@HOST in the URL.";
@@ -171,7 +171,7 @@ class Service {
   void deny_if_tls_is_expected(const std::string& why) const {
     if (settings_.access.tls || form_.tls_schemes.empty()) return;
     for (const std::string& address : settings_.at) {
-      if (why.find(address + ": " + std::string(kClosedWithoutAnswer)) != std::string::npos && speaks_tls(address, settings_.timeout_ms))
+      if (why.contains(address + ": " + std::string(kClosedWithoutAnswer)) && speaks_tls(address, settings_.timeout_ms))
         throw Denied{address + ": the server expects TLS; write --at " + form_.tls_schemes.front() + "://" + address};
     }
   }
@@ -241,8 +241,7 @@ int run(System& system, int argc, char** argv) {
     std::string message = said.str();
     for (std::size_t i = 0; i < arguments.size(); ++i) {
       const bool after_name = i > 0 && arguments[i - 1].ends_with("password");
-      if (after_name || arguments[i].find('@') != std::string::npos || arguments[i].find("password=") != std::string::npos)
-        message = without_password(message, arguments[i]);
+      if (after_name || arguments[i].contains('@') || arguments[i].contains("password=")) message = without_password(message, arguments[i]);
     }
     std::cerr << message;
     return status == 0 ? 0 : 2;

@@ -168,9 +168,7 @@ std::optional<bool> truth_of(const Cell& cell) {
   constexpr std::string_view kTrue = " true t 1 1.0 yes y wahr ja vrai oui verdadero verdadeiro vero waar ",
                              kFalse = " false f 0 0.0 no n falsch nein faux non falso onwaar nee ";
   const std::string word = " " + (cell.text.ends_with(".0") ? std::string(cell.text) : names::plain_word(cell.text)) + " ";
-  return kTrue.find(word) != std::string_view::npos    ? std::optional(true)
-         : kFalse.find(word) != std::string_view::npos ? std::optional(false)
-                                                       : std::nullopt;
+  return kTrue.contains(word) ? std::optional(true) : kFalse.contains(word) ? std::optional(false) : std::nullopt;
 }
 
 }  // namespace clio::table

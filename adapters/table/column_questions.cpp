@@ -119,12 +119,10 @@ std::string Columns::perhaps_events() const {
 std::string Columns::conditions() const {
   for (const std::size_t c : options_.object ? std::vector<std::size_t>() : unknown()) {
     const std::string& name = columns_[c].name;
-    if (names::plain_word(name).find("savepoint") != std::string::npos)
+    if (names::plain_word(name).contains("savepoint"))
       return "found the column " + with_values({c}) +
              ", but Clio does not support savepoints; remove the savepoint rows and the statements that were rolled back";
-    const auto has_condition = [](const std::string& cell) {
-      return cell.starts_with('{') && cell.find("\"If-") != std::string::npos;
-    };  // HTTP's headers
+    const auto has_condition = [](const std::string& cell) { return cell.starts_with('{') && cell.contains("\"If-"); };  // HTTP's headers
     if (!names::hints_at_condition(name) && std::none_of(columns_[c].words.begin(), columns_[c].words.end(), has_condition)) continue;
     return "found the column " + with_values({c}) +
            ", which looks like the condition of a write. Clio checks a condition only if it is mapped. If the column contains the "

@@ -440,7 +440,7 @@ std::string Columns::find_status() {
   const auto is_clear = [&](const std::string& word) {
     constexpr std::string_view kClear = " ok success done fail failed timeout timedout unknown info error ";
     const bool stored = has(Field::value) && std::count((*this)[Field::value].words.begin(), (*this)[Field::value].words.end(), word) != 0;
-    return names_.maps_outcome(word) || (!stored && kClear.find(" " + names::plain_word(word) + " ") != std::string_view::npos);
+    return names_.maps_outcome(word) || (!stored && kClear.contains(" " + names::plain_word(word) + " "));
   };
   std::vector<std::size_t> found;
   for (std::size_t c = 0; c < columns_.size(); ++c) {
@@ -454,7 +454,7 @@ std::string Columns::find_status() {
   if (names_.field(column.name) == Field::ignore) return {};
   const bool vague = all_words(column, [&](const std::string& word) {
     constexpr std::string_view kVague = " ok done unknown info error ";
-    return !names_.maps_outcome(word) && kVague.find(" " + names::plain_word(word) + " ") != std::string_view::npos;
+    return !names_.maps_outcome(word) && kVague.contains(" " + names::plain_word(word) + " ");
   });
   if (vague) {
     return "found the column " + shown(column.name) + ", which may contain the outcomes of operations." +
@@ -539,7 +539,7 @@ std::optional<names::Outcome> Columns::status(std::size_t c, std::string_view wo
   if (said != names::Outcome::ok || names_.outcome(word)) return said;
   const Column& column = columns_[c];
   const auto is_word = [&](const std::string& other) { return other == "0" || names_.outcome(other) == names::Outcome::ok; };
-  const bool is_http = word.starts_with("20") || names::plain_word(column.name).find("http") != std::string::npos ||
+  const bool is_http = word.starts_with("20") || names::plain_word(column.name).contains("http") ||
                        (2 * column.filled > rows_ && std::none_of(column.words.begin(), column.words.end(), is_word));
   return is_http ? said : std::nullopt;
 }

@@ -60,7 +60,7 @@ constexpr std::string_view kWarningClass = "01", kHarmlessWarnings = " 01003 010
                            kOtherWarnings = " 01000 01004 01006 01007 01008 ";
 
 bool is_state_among(std::string_view text, std::string_view codes) {
-  return text.size() == 5 && codes.find(" " + std::string(text) + " ") != std::string_view::npos;
+  return text.size() == 5 && codes.contains(" " + std::string(text) + " ");
 }
 
 }  // namespace

@@ -62,7 +62,7 @@ std::string TableReader::read_as() const {
 
   constexpr std::size_t kIgnoredMax = 64;  // the others are left out without being named
   for (const std::size_t column : std::span(unknown_).first(std::min(unknown_.size(), kIgnoredMax))) {
-    if (!columns_[column].used && columns_[column].name.find('\n') == std::string::npos) add_column("ignore", column);
+    if (!columns_[column].used && !columns_[column].name.contains('\n')) add_column("ignore", column);
   }
   return mapping_text(options_, mapping);
 }

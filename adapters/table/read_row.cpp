@@ -17,7 +17,7 @@ bool has_value(Kind kind) { return kind != Kind::erase && kind != Kind::acquire 
 
 bool is_about_a_savepoint(std::string_view word) {
   const std::string plain = names::plain_word(word);
-  return plain.find("savepoint") != std::string::npos || plain.starts_with("rollbackto");
+  return plain.contains("savepoint") || plain.starts_with("rollbackto");
 }
 
 std::string mismatch_with(const Operation& request) { return ", which does not match its request in line " + std::to_string(request.line); }
@@ -137,7 +137,7 @@ std::string TableReader::ask_what_words_mean(Field field) const {
       choice("Specify what " + listed(all) + (all.size() == 1 ? " means" : " mean") + ", as in " + tried_option(options_, form));
   if (field != Field::op) return say;
   const std::string word(cell(field).text);
-  const bool may_be_aside = words.size() < columns_[field].words.size() && word.find(' ') == std::string::npos;
+  const bool may_be_aside = words.size() < columns_[field].words.size() && !word.contains(' ');
   std::string skip;
   if (may_be_aside) skip = offer(options_, {{shown(word) + " does not read or write data", {{"ignore", word}}}});
   return (given(Field::key) || given(Field::value) ? say + skip : skip + say) +

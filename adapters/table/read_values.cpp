@@ -68,8 +68,7 @@ std::string TableReader::value_in(std::size_t column, Spellings::Use use, ValueI
     const char* const field = column == columns_.of(Field::result)     ? "result"
                               : column == columns_.of(Field::expected) ? "expected"
                                                                        : "value";
-    if (text.text.find("\"value\"") == std::string_view::npos)
-      return wrong + ". Select one of its fields, as in --columns " + typed(field, name + ".FIELD");
+    if (!text.text.contains("\"value\"")) return wrong + ". Select one of its fields, as in --columns " + typed(field, name + ".FIELD");
     return wrong + "." + offer(options_, {{"its field 'value' contains the value", {{field, name + ".value"}}}});
   }
   if (use == Spellings::Use::stored && out > kNull) {

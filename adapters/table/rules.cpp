@@ -58,8 +58,7 @@ Result<Rules, std::string> rules_of(const ReadOptions& options, const std::vecto
         rule->operation = operation;
         if (!operation.empty() || rule->column || rule->says_no) rules.words.push_back(*std::move(rule));  // Names has the others
       } else if (!operation.empty()) {
-        if (!options.object &&
-            std::string_view(" key value expected success result version ").find(" " + meaning + " ") == std::string_view::npos)
+        if (!options.object && !std::string_view(" key value expected success result version ").contains(" " + meaning + " "))
           return refuse("expected key, value, expected, success, result, version, ok, no, fail or unknown after the dot");
         const auto column = std::find(columns.begin(), columns.end(), word);
         if (column == columns.end()) return refuse("this entry must name a column, but the file has no column " + shown(word));

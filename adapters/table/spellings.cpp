@@ -69,7 +69,7 @@ std::optional<std::string> usual_spelling(const Cell& cell, Spellings::Group gro
 bool may_have_lost_digits(std::string_view text, std::string_view usual) {
   constexpr std::string_view kLargest = "9007199254740992";  // 2^53
   if (usual.starts_with('-')) usual.remove_prefix(1);
-  return !text.starts_with('"') && !is_rounded_number(text) && text.find('.') != std::string_view::npos &&
+  return !text.starts_with('"') && !is_rounded_number(text) && text.contains('.') &&
          usual.find_first_not_of("0123456789") == std::string_view::npos &&
          (usual.size() > kLargest.size() || (usual.size() == kLargest.size() && usual >= kLargest));
 }

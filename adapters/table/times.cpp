@@ -125,7 +125,7 @@ std::optional<std::string> without_thousands(std::string_view text, char& betwee
       if (decimals.empty() || !std::all_of(decimals.begin(), decimals.end(), is_digit)) return std::nullopt;
       return digits + "." + std::string(decimals);
     }
-    if ((between != '\0' && sign != between) || std::string_view(".,' ").find(sign) == std::string_view::npos) return std::nullopt;
+    if ((between != '\0' && sign != between) || !std::string_view(".,' ").contains(sign)) return std::nullopt;
     between = sign;
     ++groups;
     in_group = 0;

@@ -127,8 +127,7 @@ std::string_view tidied(char* text, std::size_t size) {
       std::fill(text + at + 1, text + at + between.size(), ' ');
   }
   const std::string_view beginning = tidy.substr(0, kTypicalBytes);
-  if (beginning.find('\n') == std::string_view::npos && beginning.find('\r') != std::string_view::npos &&
-      tidy.find('\n') == std::string_view::npos) {
+  if (!beginning.contains('\n') && beginning.contains('\r') && !tidy.contains('\n')) {
     std::replace(text, text + end, '\r', '\n');
   }
   blank_fence(text + (tidy.data() - text), tidy.size());

@@ -303,7 +303,7 @@ Story with_bound(const History& history, const LeastStaleness& needed, Story sto
   const std::string bound = duration_text(*history.header().staleness, unit);
   const auto missed = [&](OpId op) { return age_of(history, op, needed.read) == needed.at_least; };
   if (needed.outcome == LeastStaleness::Outcome::exact && story.blamed == needed.read && story.blamed != kNoOp &&
-      story.explanation.find(". ") == std::string::npos && std::any_of(story.shown.begin(), story.shown.end(), missed)) {
+      !story.explanation.contains(". ") && std::any_of(story.shown.begin(), story.shown.end(), missed)) {
     const bool can_round = rounded_time(needed.at_least, unit, Rounding::down) > *history.header().staleness;
     const std::string age = can_round ? measured_time(needed.at_least, unit) : duration_text(needed.at_least, unit);
     // A story about elements has the age already, but with two digits. Close to the bound, that may look like less than the bound.

@@ -61,7 +61,7 @@ std::vector<std::pair<NodeId, Time>> annotated_crashes(const History& history) {
   constexpr std::array kWords{"crash", "kill", "restart", "replace", "power"};
   std::vector<std::pair<NodeId, Time>> crashes;
   for (const Annotation& annotation : history.annotations()) {
-    const auto is_in_text = [&](const char* word) { return annotation.text.find(word) != std::string::npos; };
+    const auto is_in_text = [&](const char* word) { return annotation.text.contains(word); };
     if (std::none_of(kWords.begin(), kWords.end(), is_in_text)) continue;
     for (std::size_t i = 0; i < history.node_count(); ++i) {
       if (history.node_name(id_at<NodeId>(i)) == annotation.node) crashes.emplace_back(id_at<NodeId>(i), annotation.begin);

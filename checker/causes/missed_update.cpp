@@ -181,7 +181,7 @@ Observation::Effect Observation::effect_of(OpId update) const {
   const Value element = history_.value_at(history_.value(update));
   if (history_.object() != Object::text) return shown_if(elements_.contains(element) == inserts);
   if (result_.as_string() == nullptr || element.as_string() == nullptr) return Effect::undetermined;
-  return shown_if(result_.as_string()->find(*element.as_string()) != std::string::npos);
+  return shown_if(result_.as_string()->contains(*element.as_string()));
 }
 
 MissedUpdate missed_update(const History& history, OpId read, const Model& model, std::span<const OpId> counterexample) {

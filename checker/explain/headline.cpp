@@ -191,7 +191,7 @@ class HeadlineWriter {
     return words_.process(op) + (has_transactions_in_file(history_) ? "'s transaction" : "") + say_.where(op);
   }
   /// " after", ", 2 ms after".
-  [[nodiscard]] static std::string set_off(const std::string& gap) { return (gap.find(' ') == std::string::npos ? " " : ", ") + gap + " "; }
+  [[nodiscard]] static std::string set_off(const std::string& gap) { return (!gap.contains(' ') ? " " : ", ") + gap + " "; }
   /// An order that is only inferred may go against the one in the file.
   [[nodiscard]] std::string came_after(OpId earlier, OpId later) const {
     return precedes(earlier, later) ? " came after " : " must have taken effect after ";

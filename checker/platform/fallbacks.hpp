@@ -14,7 +14,7 @@ namespace clio::platform {
 /// Returns the file that a shell would run for this command name, with symbolic links resolved, or an empty path if there is none.
 [[nodiscard]] inline std::filesystem::path program_named(const std::string& name) {
   std::error_code unknown;
-  if (name.find('/') != std::string::npos) return std::filesystem::canonical(name, unknown);
+  if (name.contains('/')) return std::filesystem::canonical(name, unknown);
   const char* const path = std::getenv("PATH");  // NOLINT(concurrency-mt-unsafe): nothing sets it
   if (path == nullptr) return {};
   std::istringstream folders(std::string(path) + ":");

@@ -113,7 +113,7 @@ std::optional<std::size_t> cgroup_memory_limit(const std::filesystem::path& root
        std::getline(cgroups, id, ':') && std::getline(cgroups, controllers, ':') && std::getline(cgroups, path);) {
     if (controllers.empty()) {
       lowest = std::min(lowest, lowest_cgroup_limit(mount, path, "memory.max"));
-    } else if (("," + controllers + ",").find(",memory,") != std::string::npos) {
+    } else if (("," + controllers + ",").contains(",memory,")) {
       lowest = std::min(lowest, lowest_cgroup_limit(mount / "memory", path, "memory.limit_in_bytes"));
     }
   }

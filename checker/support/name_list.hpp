@@ -12,7 +12,7 @@ inline void add_names(std::string& list, std::string_view more) {
   while (!more.empty()) {
     const std::string name(more.substr(0, more.find(", ")));
     more.remove_prefix(std::min(more.size(), name.size() + 2));
-    if ((", " + list + ", ").find(", " + name + ", ") == std::string::npos) list += (list.empty() ? "" : ", ") + name;
+    if (!(", " + list + ", ").contains(", " + name + ", ")) list += (list.empty() ? "" : ", ") + name;
   }
 }
 

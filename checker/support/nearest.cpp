@@ -46,7 +46,7 @@ std::optional<std::size_t> distance(std::string_view word, std::string_view know
   if (errors == 0 || (word.size() >= 3 && errors <= std::max<std::size_t>(1, word.size() / 3))) return errors;
   if (word.size() >= 2 && known.starts_with(word)) return kAbbreviated;
   if (known.size() >= 4 && word.starts_with(known)) return kExtended - known.size();
-  if (word.size() >= 3 && known.find(word) != std::string_view::npos) return kPart;
+  if (word.size() >= 3 && known.contains(word)) return kPart;
   return std::nullopt;
 }
 

@@ -33,7 +33,7 @@ bool may_have_been_valid(const History& history, std::string_view certificate) {
     const History trusted = changed_view(history, {.flags = std::move(flags)}, history.header().clock_uncertainty);
     return verify::verify(trusted, certificate).outcome == verify::Ruling::accepted;
   }
-  return certificate.find(certificate::kCurrentRules) == std::string_view::npos && field_of(certificate, "verdict") == "satisfied" &&
+  return !certificate.contains(certificate::kCurrentRules) && field_of(certificate, "verdict") == "satisfied" &&
          field_of(certificate, "history") == digest(history);
 }
 
@@ -59,7 +59,7 @@ verify::Answer migrated_certificate(std::string_view certificate, verify::Answer
                                     ReadOptions reading) {
   if (auto answer = accepted_on_plain_etcd(certificate, loaded, path, std::move(reading))) return *std::move(answer);
   const History& history = loaded.history;
-  const bool by_versions = certificate.find("\nversion-order\n") != std::string_view::npos;
+  const bool by_versions = certificate.contains("\nversion-order\n");
   History asked = with_version_order(changed_view(history, {}, history.header().clock_uncertainty), by_versions);
   if (history.has_scans() || !may_have_been_valid(asked, certificate)) return refusal;
   const Model& model = *model_named(field_of(certificate, "model"));

@@ -80,12 +80,12 @@ Result<nlohmann::json, std::string> replay_1_from_script(const std::string& scri
                       {"seed", seed},
                       {"project", project == "$here" ? "" : first_word(project)},
                       {"below", first_word(text_between(script, "\nbelow=", "\ncase $here in "))},
-                      {"hides_password", text_between(script, "", "\nset -e\n").find("\necho ") != std::string::npos},
+                      {"hides_password", text_between(script, "", "\nset -e\n").contains("\necho ")},
                       {"check", ""},
                       {"message", ""},
                       {"status", 0},
                       {"failure", {{"identity", "none"}, {"key", ""}, {"what", ""}}}};
-  const auto contains = [&](std::string_view text) { return script.find(text) != std::string::npos; };
+  const auto contains = [&](std::string_view text) { return script.contains(text); };
   bool is_whole = false;
   if (contains("\ndifferences=\n")) {
     is_whole = read_compared_run(script, plan);

@@ -62,8 +62,7 @@ void complete_case(StoredJson& one) {
 void complete_verdict(StoredJson& verdict) {
   if (!verdict.contains("violation") || !verdict["violation"].is_object()) return;
   const std::string degraded = text_at(verdict["violation"], "degraded");
-  if (degraded.find("a bug of Clio") != std::string::npos || degraded.find("a bug in Clio") != std::string::npos)
-    verdict["violation"].emplace("disputed", true);
+  if (degraded.contains("a bug of Clio") || degraded.contains("a bug in Clio")) verdict["violation"].emplace("disputed", true);
 }
 
 }  // namespace

@@ -36,7 +36,7 @@ void take_record_command(const std::string& command, nlohmann::json& saved) {
     const std::string option = words[i].substr(std::min(words[i].find_first_not_of('-'), words[i].size()));
     std::string field = option;
     std::ranges::replace(field, '-', '_');
-    const auto is_among = [&](std::string_view names) { return names.find(" " + field + " ") != std::string_view::npos; };
+    const auto is_among = [&](std::string_view names) { return names.contains(" " + field + " "); };
     const auto argument = [&] { return ++i < words.size() ? words[i] : ""; };
     if (is_among(kFlagOptions)) {
       test[field] = true;

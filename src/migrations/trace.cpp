@@ -20,7 +20,7 @@ std::string label_of_message(const std::string& text) {
 
 bool finding_quotes(const std::string& finding, std::string_view line) {
   constexpr std::size_t kComparedBytes = 40;
-  return finding.find(line.substr(line.size() - std::min(line.size(), kComparedBytes))) != std::string::npos;
+  return finding.contains(line.substr(line.size() - std::min(line.size(), kComparedBytes)));
 }
 
 }  // namespace clio::migrations

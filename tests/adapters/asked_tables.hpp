@@ -14,7 +14,7 @@ struct TableAnswer {
   std::string verdict;  ///< the verdict, or "refused" if the table was rejected
   std::string said;     ///< the error message, or the explanation and the notes
 
-  [[nodiscard]] bool says(const std::string& part) const { return said.find(part) != std::string::npos; }
+  [[nodiscard]] bool says(const std::string& part) const { return said.contains(part); }
 };
 
 inline TableAnswer answer_to(const std::string& table, ReadOptions options = {}, const Model& model = kLinearizable) {

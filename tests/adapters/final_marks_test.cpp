@@ -228,7 +228,7 @@ TEST(AskedDurations, WhatWasLikelyMeantInAnotherUnitIsRefused) {
 
 TEST(AskedDurations, AnUnknownUnitIsAskedForInTheWayOfTheFormat) {
   const auto says = [](const char* format, const std::string& text, const char* how) {
-    return error_in(format, text, {.staleness = typed_duration("5ms")}).find(how) != std::string::npos;
+    return error_in(format, text, {.staleness = typed_duration("5ms")}).contains(how);
   };
   EXPECT_TRUE(says("native", kOneMarkedRead, R"("time_unit":"ms")"));
   EXPECT_TRUE(says("csv", "process,op,value,Start,End\n0,write,1,10,20\n", "--columns call_ms=Start,return_ms=End"));

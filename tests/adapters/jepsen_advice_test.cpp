@@ -26,7 +26,7 @@ TEST(JepsenAdvice, NamesTheShippedObjectThatHasTheOperations) {
 testing::AssertionResult advises(const std::string& events, const std::string& option, const ReadOptions& options = {}) {
   const HistoryOrErrors history = read_advised(events, options);
   const std::string said = history ? "accepted" : history.error().front().message;
-  return testing::AssertionResult(said.find(option) != std::string::npos) << events << said;
+  return testing::AssertionResult(said.contains(option)) << events << said;
 }
 
 TEST(JepsenAdvice, PointsToAnObjectOfOnesOwn) {

@@ -21,7 +21,7 @@ std::string reported_steps(const std::string& text) {
 
 testing::AssertionResult report_is_refused(const std::string& text, const std::string& advice) {
   const std::string said = reported_steps(text);
-  return testing::AssertionResult(said.starts_with("refused") && said.find(advice) != std::string::npos) << text << "\n" << said;
+  return testing::AssertionResult(said.starts_with("refused") && said.contains(advice)) << text << "\n" << said;
 }
 
 TEST(StepLines, OneReportInManySpellings) {

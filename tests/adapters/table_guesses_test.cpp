@@ -70,7 +70,7 @@ void expect_readings(const std::vector<Guess>& guesses) {
 
 bool is_refused_with(const std::string& text, const std::string& part) {
   const auto loaded = load_bytes("t", text);
-  return !loaded && loaded.error().front().message.find(part) != std::string::npos;
+  return !loaded && loaded.error().front().message.contains(part);
 }
 
 TEST(TableGuesses, AStoredWordIsNoOutcome) {

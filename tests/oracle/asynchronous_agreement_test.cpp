@@ -77,7 +77,7 @@ class AsynchronousComparison {
     }
     if (!explained) return;
     if (!example.validated) complain() << "the counterexample is not validated: " << example.degraded << '\n';
-    if (example.degraded.find("bug") != std::string::npos) complain() << example.degraded << '\n';
+    if (example.degraded.contains("bug")) complain() << example.degraded << '\n';
     if (example.explanation.empty()) complain() << "no explanation\n";
   }
 

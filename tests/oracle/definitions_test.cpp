@@ -32,7 +32,7 @@ std::string expect_verdict(const std::string& text, const Model& model, bool hol
 /// `holding` has the abbreviations of those of causal-convergent and the session guarantees that hold.
 void expect_causal_verdicts(const std::string& text, std::string_view holding) {
   for (const Model* model : {&kCausalConvergent, &kReadYourWrites, &kMonotonicReads, &kMonotonicWrites, &kWritesFollowReads})
-    expect_verdict(text, *model, holding.find(model->abbreviation) != std::string_view::npos);
+    expect_verdict(text, *model, holding.contains(model->abbreviation));
 }
 
 TEST(Definitions, NoReadSeesALaterWriteOfItsOwnProcess) {

@@ -26,7 +26,7 @@ class ScriptedRuntime final : public Runtime {
     const std::size_t transaction = request.find(",\"txn\":");
     const std::string id = request.substr(0, request.find(',')) + R"(,"status":"ok")";
     if (transaction != std::string::npos) return id + request.substr(transaction);
-    return id + (request.find("\"read\"") == std::string::npos ? "}\n" : ",\"value\":null}\n");
+    return id + (!request.contains("\"read\"") ? "}\n" : ",\"value\":null}\n");
   }
 
   RuntimeKind kind() const override { return RuntimeKind::sim; }

@@ -161,8 +161,7 @@ TEST(Explore, SeesEveryHistoryThatRandomRunsByHandHave) {
         for (auto step = step_within(run, bounds, random); step && run.steps().size() < 40; step = step_within(run, bounds, random)) {
           ASSERT_EQ(run.take(*step), "");
           const std::string& told = run.story().back();
-          const bool rejected =
-              told.find("receives a rejection") != std::string::npos || told.find("is rejected and redirected") != std::string::npos;
+          const bool rejected = told.contains("receives a rejection") || told.contains("is rejected and redirected");
           if (rejected) break;  // the search lets such a client begin elsewhere
           ASSERT_TRUE(seen.contains(outline_of(run.result().operations))) << testing::PrintToString(run.story());
           met.insert(outline_of(run.result().operations));

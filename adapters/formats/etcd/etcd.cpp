@@ -47,7 +47,7 @@ void add_notes_on_folder(const std::string& folder, std::span<const SessionFile>
     if (std::any_of(read.begin(), read.end(), [&](const SessionFile& file) { return file.name == name; })) continue;
     if (name.starts_with("server-")) {
       servers = true;
-    } else if (name.find("watch") != std::string::npos) {
+    } else if (name.contains("watch")) {
       watches.push_back(name);
     } else if (name.starts_with("client-")) {
       others.push_back(name);
@@ -91,8 +91,8 @@ HistoryOrErrors read_etcd_folder(std::span<const SessionFile> files, const ReadO
 bool recognises_etcd(std::string_view beginning) {
   std::string dense;
   std::copy_if(beginning.begin(), beginning.end(), std::back_inserter(dense),
-               [](char letter) { return std::string_view(" \t\r\n").find(letter) == std::string_view::npos; });
-  return dense.starts_with("{\"ClientId\":") && dense.find("\"Input\":{\"Type\":") != std::string::npos;
+               [](char letter) { return !std::string_view(" \t\r\n").contains(letter); });
+  return dense.starts_with("{\"ClientId\":") && dense.contains("\"Input\":{\"Type\":");
 }
 
 bool is_etcd_client_file(std::string_view name) {

@@ -214,7 +214,7 @@ class FormFinder {
         case Function::release: return Object::mutex;
         case Function::subtract: return Object::counter;
         case Function::add:
-          if (recorded.name.of(text_).substr(0, 5).find("inc") != std::string_view::npos) increments = true;
+          if (recorded.name.of(text_).substr(0, 5).contains("inc")) increments = true;
           adds = true;
           break;
         default: break;

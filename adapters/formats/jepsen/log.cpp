@@ -70,7 +70,7 @@ std::string LogBuilder::whose(const Event& event) const {
 /// A client with a name does what clients do; its open operation may end in any way.
 bool LogBuilder::is_client(const Event& event) {
   if (event.who.empty()) return true;
-  if (event.who.find("nemesis") != std::string::npos) return false;
+  if (event.who.contains("nemesis")) return false;
   if (may_be_clients(event) || (event.type && *event.type != Type::info)) return true;
   const auto known = name_ids_.find(event.who);
   if (known != name_ids_.end() && named_.running(known->second) != events::kNoOperation) return true;

@@ -79,8 +79,7 @@ std::optional<names::Field> Words::field(std::string_view word) {
 
 void Words::note_meaning(std::string_view clio, std::string_view word) const {
   const auto same = [&](const auto& known) { return known.second == word && (known.first.empty() || known.first == clio); };
-  if (clio != word && meanings_.size() < kKeptMax && word.find('\n') == std::string_view::npos &&
-      std::none_of(meanings_.begin(), meanings_.end(), same))
+  if (clio != word && meanings_.size() < kKeptMax && !word.contains('\n') && std::none_of(meanings_.begin(), meanings_.end(), same))
     meanings_.emplace_back(clio, word);
 }
 
@@ -103,7 +102,7 @@ bool Words::skips(std::string_view name, const Event& event) {
   const std::string word(name.front() == '"' ? name.substr(1, name.size() - 2) : name.substr(name.front() == ':' ? 1 : 0));
   if (std::find(ignored.begin(), ignored.end(), word) == ignored.end()) return false;
   const bool known = has_object_ ? names_.call(word).has_value() : event.function != Function::other && event.function != Function::call;
-  if (known || event.who.find("nemesis") != std::string::npos) return false;
+  if (known || event.who.contains("nemesis")) return false;
   Skipped& skipped = skipped_[word];
   ++(event.type == Type::invoke ? skipped.invocations : skipped.completions);
   return true;

@@ -52,7 +52,7 @@ Span take_form(std::string_view line, std::size_t& at, bool& whole) {
   whole = lexer.token() != Token::fault && lexer.skip();
   const std::size_t begin = at;
   at = whole ? at + lexer.end() : std::min(line.find('\t', at), line.size());
-  whole &= at == line.size() || kBlanks.find(line[at]) != std::string_view::npos;
+  whole &= at == line.size() || kBlanks.contains(line[at]);
   return {begin, static_cast<std::uint32_t>(at - begin)};
 }
 
@@ -73,9 +73,9 @@ void read_error(std::string_view text, Event& event) {
 /// Whether an event may follow: nothing, a sign ("jepsen.util - ", "[jepsen worker 0] jepsen.util: ", "control | ", a time in
 /// brackets) or a logger's name, rather than a sentence or a value of another format that has an event's words.
 bool may_be_loggers(std::string_view before) {
-  if (before.empty() || std::string_view(":-|]").find(before.back()) != std::string_view::npos) return true;
+  if (before.empty() || std::string_view(":-|]").contains(before.back())) return true;
   const std::string_view name = before.substr(before.find_last_of(kBlanks) + 1);
-  return name.find('.') != std::string_view::npos &&
+  return name.contains('.') &&
          std::all_of(name.begin(), name.end(), [](char c) { return is_letter(c) || c == '.' || c == '-' || c == '_' || c == '$'; });
 }
 
@@ -122,7 +122,7 @@ std::optional<EventLine> event_at(std::string_view line, std::size_t type_begin,
   const std::string_view error = trimmed(line.substr(at));
   if (!error.empty() && error != "nil") {
     read_error(error, event);
-  } else if ((*type == Type::fail || *type == Type::info) && value.starts_with(':') && event.who.find("nemesis") == std::string::npos) {
+  } else if ((*type == Type::fail || *type == Type::info) && value.starts_with(':') && !event.who.contains("nemesis")) {
     read_error(value, event);  // the oldest versions write an error in the value's place
     if (*type == Type::info || event.error != Error::none) event.value = {};
   }

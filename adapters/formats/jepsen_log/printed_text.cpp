@@ -44,7 +44,7 @@ std::size_t width_of(std::string_view text) {
 /// Whether the entry ends within its value.
 bool is_open(std::string_view entry) {
   const auto count = [&](std::string_view signs) {
-    return std::count_if(entry.begin(), entry.end(), [&](char c) { return signs.find(c) != std::string_view::npos; });
+    return std::count_if(entry.begin(), entry.end(), [&](char c) { return signs.contains(c); });
   };
   if (count("[({") <= count("])}")) return false;
   const std::optional<EventLine> event = event_line(entry);
@@ -54,7 +54,7 @@ bool is_open(std::string_view entry) {
 /// Whether nothing was cut in two: "[1 2" and " 3]", but not "[1 2" and "3]", which may be 23 or 2 and 3.
 bool is_clear(std::string_view entry, std::string_view next) {
   constexpr std::string_view kBetween = " \t,[](){}";
-  return kBetween.find(entry.back()) != std::string_view::npos || kBetween.find(next.front()) != std::string_view::npos;
+  return kBetween.contains(entry.back()) || kBetween.contains(next.front());
 }
 
 std::optional<std::string> unbroken(std::string_view text) {
@@ -116,7 +116,7 @@ std::optional<std::string> as_printed(std::string_view text) {
   if (text.starts_with("{\"")) {
     if (std::optional<std::string> messages = messages_of(text)) return messages;
   }
-  if (text.find(kEscape) == std::string_view::npos) return unbroken(text);
+  if (!text.contains(kEscape)) return unbroken(text);
   std::string plain = without_escapes(text);
   std::optional<std::string> whole = unbroken(plain);
   return whole ? std::move(whole) : std::move(plain);

@@ -65,7 +65,7 @@ std::string_view split_pairs(std::string_view line, std::vector<LogPair>& pairs)
     value_begin = sign + 1;
     const std::size_t opening = value_begin + (line.substr(value_begin).starts_with("b'") ? 1 : 0);  // Python's bytes
     std::size_t closed = value_begin;
-    if (opening < line.size() && std::string_view("\"'[{(").find(line[opening]) != std::string_view::npos && unclosed < 4) {
+    if (opening < line.size() && std::string_view("\"'[{(").contains(line[opening]) && unclosed < 4) {
       const std::size_t behind = behind_group(line, opening);
       if (behind == std::string_view::npos)
         ++unclosed;

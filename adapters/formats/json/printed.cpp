@@ -63,7 +63,7 @@ LogNotation notation_of_log(std::string_view beginning, const names::Names& name
   std::vector<LogPair> pairs;
   for_each_line(beginning, [&](std::string_view line) {
     std::string_view before = split_pairs(line, pairs);
-    if (before.find('{') == std::string_view::npos && names_operation(pairs, names))
+    if (!before.contains('{') && names_operation(pairs, names))
       notation = LogNotation::pairs;
     else if (has_operations(json_of_line(line, before)))
       notation = LogNotation::objects;

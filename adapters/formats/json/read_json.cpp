@@ -406,7 +406,7 @@ bool is_native(JsonCursor& cursor, std::string_view name, const Names& names) {
 /// Whether the value at the cursor stands on several lines.
 bool spreads(JsonCursor cursor) {
   const JsonCursor::Place begin = cursor.place();
-  return cursor.skip_value() && cursor.since(begin).find('\n') != std::string_view::npos;
+  return cursor.skip_value() && cursor.since(begin).contains('\n');
 }
 
 /// A file may have a member `time_unit` or `staleness` of its own, with content that a native header would refuse.
@@ -492,8 +492,7 @@ JsonNames names_in_json(std::string_view text) {
     text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);  // the reader says that it is a comment
   JsonCursor cursor(text);
   const bool array = cursor.take('[');
-  if (array && cursor.next() != '{')
-    return std::string_view("[]\"0123456789").find(cursor.next()) != std::string_view::npos ? JsonNames::own : JsonNames::none;
+  if (array && cursor.next() != '{') return std::string_view("[]\"0123456789").contains(cursor.next()) ? JsonNames::own : JsonNames::none;
   if (cursor.next() != '{') return JsonNames::none;
   while (cursor.next() == '{') {
     const std::size_t line = cursor.line();
@@ -521,7 +520,7 @@ JsonNames names_in_json(std::string_view text) {
       const auto word = cursor.plain_string();
       if (*name == "op") scan = word == "scan";
       if (*name == "type") jepsen_type = word == "invoke" || word == "ok" || word == "fail" || word == "info";
-      if (*name == "time") date = word && word->find(':') != std::string_view::npos;  // Jepsen's times are numbers
+      if (*name == "time") date = word && word->contains(':');  // Jepsen's times are numbers
       if (*name == "value") transactions = !word && cursor.take('[') && cursor.next() == '[';
       cursor.go_to(value);
       whole = (cursor.take_word("NaN") || cursor.skip_value()) && (cursor.take(',') || cursor.next() == '}');

@@ -33,7 +33,7 @@ class PairsSource : public table::Source {
         fault_ = fill(cells);
         return true;
       }
-      if (line.find('{') != std::string_view::npos && notation_of_log(line, known_) == LogNotation::objects) {
+      if (line.contains('{') && notation_of_log(line, known_) == LogNotation::objects) {
         fault_ = "found an operation written as an object in a log of name=value pairs; expected the same notation on all lines";
         return true;
       }
@@ -110,7 +110,7 @@ class PairsSource : public table::Source {
       const std::size_t behind = at + begin.size(), length = std::min(at, kNameBytesMax);
       const std::string_view front = text_.substr(at - length, length),
                              name = front.substr(front.find_last_of(" \t\n") + 1);  // npos + 1 is 0
-      const bool goes_on = behind < text_.size() && std::string_view(" \t\r\n,;").find(text_[behind]) == std::string_view::npos;
+      const bool goes_on = behind < text_.size() && !std::string_view(" \t\r\n,;").contains(text_[behind]);
       if (goes_on && is_data(name)) return true;
     }
     return false;
@@ -168,8 +168,7 @@ class PairsSource : public table::Source {
     if (quoted) return read_quoted(value, cell);
     if (value.starts_with('"'))
       return "found the value " + table::shown(value) + "; expected a closing quote at its end (was the file truncated?)";
-    const bool python =
-        value.starts_with('[') || value.starts_with('{') || (value.starts_with('(') && value.find(',') != std::string_view::npos);
+    const bool python = value.starts_with('[') || value.starts_with('{') || (value.starts_with('(') && value.contains(','));
     if (python && !parse_json(value)) {
       if (std::string json = json_of_python(value); parse_json(json)) cell = {table::Cell::Type::json, kept(std::move(json))};
     }
@@ -178,7 +177,7 @@ class PairsSource : public table::Source {
 
   std::string read_quoted(std::string_view value, table::Cell& cell) {
     cell = {table::Cell::Type::string, value.substr(1, value.size() - 2)};
-    if (cell.text.find('\\') != std::string_view::npos) {
+    if (cell.text.contains('\\')) {
       const Result<Json, JsonFault> json = parse_json(json_of_python(value));
       if (!json || !json->scalar.as_string())
         return "found the value " + table::shown(value) + "; expected a string with valid JSON escapes";

@@ -28,7 +28,7 @@ std::map<std::size_t, CallLine> call_lines(std::string_view text) {
   std::map<std::pair<std::string, std::string>, std::size_t> open;  // by process and key: the line of the call
   std::size_t number = 0;
   bool answered = false;
-  const bool object_first = text.find("Ok(") != std::string_view::npos;
+  const bool object_first = text.contains("Ok(");
   for (std::string_view line : lines_of(text)) {
     ++number;
     line = trimmed(line.substr(0, line.find_first_of("#\r")));
@@ -45,7 +45,7 @@ std::map<std::size_t, CallLine> call_lines(std::string_view text) {
     } else if (const auto call = open.find(who); rest[sign] == ':' && call != open.end()) {
       std::string& row = lines[call->second].row;
       std::string_view answer = trimmed(rest.substr(sign + 1));
-      const bool takes = row.find(".deq") != std::string::npos || row.find(".pop") != std::string::npos;
+      const bool takes = row.contains(".deq") || row.contains(".pop");
       if (takes && (answer == "empty" || answer.starts_with("Empty"))) answer = "null";  // also EmptyException
       row.replace(row.size() - 1, 1, " -> " + std::string(answer));
       lines[call->second].answered_in = number;

@@ -79,9 +79,7 @@ bool has_latex_outside_strings(std::string_view line) {
 }  // namespace
 
 BareLine::BareLine(std::string_view line) : line_(line) {
-  const auto is_special = [](char c) {
-    return static_cast<unsigned char>(c) >= 0x80 || std::string_view("\t\\${*`<&").find(c) != std::string_view::npos;
-  };
+  const auto is_special = [](char c) { return static_cast<unsigned char>(c) >= 0x80 || std::string_view("\t\\${*`<&").contains(c); };
   if (std::none_of(line.begin(), line.end(), is_special)) return;
   latex_ = has_latex_outside_strings(line);
   Cursor cursor(line);
@@ -164,10 +162,10 @@ bool is_decoration(std::string_view line) {
   Cursor cursor(line);
   cursor.skip_blanks();
   if (take_any(cursor, {"```", "~~~", "%", "//"})) return true;
-  if (cursor.at_digit() && line.find(':') != std::string_view::npos) return false;  // a process with a number as its name
+  if (cursor.at_digit() && line.contains(':')) return false;  // a process with a number as its name
   while (!cursor.at_end()) {
     const Cursor begin = cursor;
-    if (is_drawn(next_character(cursor)) || std::string_view(" \t-_=+|:<>.*~&()").find(cursor.peek()) != std::string_view::npos) {
+    if (is_drawn(next_character(cursor)) || std::string_view(" \t-_=+|:<>.*~&()").contains(cursor.peek())) {
       cursor.advance();
     } else if (!take_word(cursor, {"real", "process", "client"})) {
       while (continues_word(next_character(cursor)) && !is_drawn(next_character(cursor))) cursor.advance();

@@ -78,7 +78,7 @@ std::optional<std::int64_t> take_step_number(Cursor& cursor) {
   const Result<Value, std::string> number = read_value(digits);
   const bool may_be_client = !named && (at.peek() == ':' || at.peek() == ' ');
   if (!number || number->as_int() == nullptr || !digits.at_end() || !take_any(at, {". ", ") ", "] ", ": ", " "})) return std::nullopt;
-  if (may_be_client && at.rest().find(": ") == std::string_view::npos) return std::nullopt;
+  if (may_be_client && !at.rest().contains(": ")) return std::nullopt;
   cursor = at;
   return *number->as_int();
 }
@@ -116,8 +116,7 @@ StepHead take_step_head(Cursor& cursor, Object object) {
   cursor.skip_blanks();
   head.column = cursor.column();
   head.gap = head.column - behind_client;
-  head.dotted = cursor.peek() == '.' && head.client.data() + head.client.size() == cursor.rest().data() &&
-                head.client.find(' ') == std::string_view::npos;
+  head.dotted = cursor.peek() == '.' && head.client.data() + head.client.size() == cursor.rest().data() && !head.client.contains(' ');
   head.final = take_any(cursor, {"final ", "Final "});
   head.name = take_step_name(cursor);
   if (cursor.take('.')) head.key = std::exchange(head.name, take_step_name(cursor));
@@ -269,7 +268,7 @@ DottedNames dotted_names(const std::vector<Entry>& entries, const Header& header
   }
   const auto is_usual = [](const Value& name) {
     const std::string text = unquoted(name);
-    return std::string_view("xyzXYZq").find(text.front()) != std::string_view::npos && (text.size() == 1 || is_digit(text[1]));
+    return std::string_view("xyzXYZq").contains(text.front()) && (text.size() == 1 || is_digit(text[1]));
   };
   const auto may_be_a_client = [](const Value& name) {  // A, Ann, node1
     const std::string text = unquoted(name);

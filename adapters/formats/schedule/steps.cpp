@@ -99,7 +99,7 @@ std::optional<Value> value_of_word(std::string_view word) {
   const auto is_in_word = [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '_' || letter == '\''; };
   if (!word.empty() && std::isalpha(static_cast<unsigned char>(word[0])) != 0 && std::all_of(word.begin(), word.end(), is_in_word))
     return Value(std::string(word));
-  const std::optional<double> fraction = word.find('.') == std::string_view::npos ? std::nullopt : decimal_of(word);
+  const std::optional<double> fraction = !word.contains('.') ? std::nullopt : decimal_of(word);
   return fraction ? std::optional(Value(*fraction)) : std::nullopt;
 }
 

@@ -23,7 +23,7 @@ std::string_view string_of(const History& history, ValueId value) { return *hist
 /// True if the value of `op` occurs in `text` where it would have to, had nobody written between `op` and the read of `text`.
 bool may_show(const History& history, std::string_view text, OpId op) {
   const std::string_view value = string_of(history, history.value(op));
-  return history.kind(op) == Kind::append ? text.find(value) != std::string_view::npos : text.starts_with(value);
+  return history.kind(op) == Kind::append ? text.contains(value) : text.starts_with(value);
 }
 
 /// The writes of a key by their values. kNoOp stands for the initial value.

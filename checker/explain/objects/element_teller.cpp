@@ -76,7 +76,7 @@ bool ElementTeller::shows(OpId read, ValueId id, Kind update) const {
   const Value wanted = history_.value_at(id);
   const Value& answer = history_.values().entry(value(read));
   if (const std::string* whole = answer.as_string()) {
-    return update == Kind::write ? whole->starts_with(*wanted.as_string()) : whole->find(*wanted.as_string()) != std::string::npos;
+    return update == Kind::write ? whole->starts_with(*wanted.as_string()) : whole->contains(*wanted.as_string());
   }
   return std::find(answer.as_array()->begin(), answer.as_array()->end(), wanted) != answer.as_array()->end();
 }

@@ -245,7 +245,7 @@ class ListTeller : ElementTeller {
 
   /// Whether the read has the value of the append anywhere, also as a part of other pieces.
   [[nodiscard]] bool has_value(const Cut& cut, OpId append) const {
-    if (is_text()) return string_of(value(cut.read)).find(string_of(value(append))) != std::string_view::npos;
+    if (is_text()) return string_of(value(cut.read)).contains(string_of(value(append)));
     return std::find(cut.elements.begin(), cut.elements.end(), value(append)) != cut.elements.end();
   }
 

@@ -35,7 +35,7 @@ std::string_view step_name(const Annotation& annotation) { return std::string_vi
 /// A nemesis writes a name, and perhaps data: "kill", "stop-partition healed", "start Cut off {:n1 #{:n2}}".
 bool looks_like_nemesis(const Annotation& annotation) {
   const std::string_view name = step_name(annotation);
-  return name == annotation.text || name.find('-') != std::string_view::npos || annotation.text.find_first_of("[{") != std::string::npos;
+  return name == annotation.text || name.contains('-') || annotation.text.find_first_of("[{") != std::string::npos;
 }
 
 /// Its `node`, or else the words of its text that look like nodes: "n1", "10.0.0.7". One empty name if there are none.

@@ -134,7 +134,7 @@ std::map<double, std::set<std::string>> spellings_of_fractions(const JoinedFile&
   for (std::size_t i = 0; i < file.history.size(); ++i) note(file.history.value_at(file.history.value(id_at<OpId>(i))));
   if (spellings.empty()) return spellings;
   const Result<InputText, InputError> input = InputText::file(file.path);
-  if (input && input->text().find("\":") != std::string_view::npos) return {};  // JSON keeps its types, unlike logfmt
+  if (input && input->text().contains("\":")) return {};  // JSON keeps its types, unlike logfmt
   for (std::string_view text = input ? input->text() : std::string_view(); !text.empty();) {
     const std::string_view word = text.substr(0, text.find_first_not_of("-.0123456789"));
     const std::optional<double> number = word.empty() ? std::nullopt : decimal_of(word);
@@ -548,7 +548,7 @@ class JoinedReader {
       if (!input) continue;
       const std::string_view beginning = input->text().substr(0, kBeginningBytes);
       const Format* format = format_ != nullptr ? format_ : recognise(path, beginning);
-      if (format_ == nullptr && format != nullptr && format->id == "native" && beginning.find("\"clio\"") == std::string_view::npos) {
+      if (format_ == nullptr && format != nullptr && format->id == "native" && !beginning.contains("\"clio\"")) {
         like_native.push_back(path);
         if (!reading.columns.empty() || names_in_json(input->text()) == JsonNames::operations) has_json = true;
       }

@@ -55,7 +55,7 @@ using RowCells = std::array<RowJson, kRowColumns.size()>;
 /// so that the text can be restored. Precondition: the text has no control characters.
 std::string quoted_for_csv(std::string_view text) {
   const std::size_t first = text.find_first_not_of(' ');
-  const bool is_like_formula = first != std::string_view::npos && std::string_view("'=+-@").find(text[first]) != std::string_view::npos;
+  const bool is_like_formula = first != std::string_view::npos && std::string_view("'=+-@").contains(text[first]);
   std::string cell = is_like_formula ? "\"'" : "\"";
   for (const char c : text) cell.append(c == '"' ? 2 : 1, c);
   return cell + '"';
@@ -137,7 +137,7 @@ class RowMaker {
     const TimeUnit& unit = history_.header().time_unit;
     if (!unit.exponent) return nullptr;
     const std::string one = duration_text(1, {.exponent = *unit.exponent + unit.decimals});
-    return one.starts_with('1') && one.find('0') == std::string::npos ? one.substr(1) : one;
+    return one.starts_with('1') && !one.contains('0') ? one.substr(1) : one;
   }
 
   const Judgement& judgement_;
@@ -176,7 +176,7 @@ void AnomalyRows::add(const Judgement& judgement, const CheckOptions& options, c
 }
 
 bool AnomalyRows::has_written(std::string_view beginning) {
-  const bool is_json = beginning.starts_with(R"({"model":")") && beginning.find(R"(,"anomaly":)") != std::string_view::npos;
+  const bool is_json = beginning.starts_with(R"({"model":")") && beginning.contains(R"(,"anomaly":)");
   return is_json || beginning.starts_with("model,anomaly,cause,");
 }
 

@@ -114,7 +114,7 @@ std::optional<SeparatingHistory> first_separating(const Model& from, const Model
   const std::string header = from == kBoundedStaleness ? "# staleness: 100\n" : to == kBoundedStaleness ? "# staleness: 1\n" : "";
   const auto first_of = [&](std::span<const char* const> texts) -> std::optional<SeparatingHistory> {
     for (const std::string_view text : texts) {
-      if (of_operations && text.find('[') != std::string_view::npos) continue;
+      if (of_operations && text.contains('[')) continue;
       if (std::optional<SeparatingHistory> found = separating(header + std::string(text), from, to, gaps)) return found;
     }
     return std::nullopt;

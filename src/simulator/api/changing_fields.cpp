@@ -34,7 +34,7 @@ std::vector<Series> series_of(const std::vector<Observation>& observations) {
       const Tokens tokens = masked(field.text, one.request.key);
       series->values.push_back(std::move(field.value));
       series->masked_texts.insert(text_of(tokens));
-      series->is_shown = series->is_shown || one.response.text.find(field.text) != std::string::npos;
+      series->is_shown = series->is_shown || one.response.text.contains(field.text);
       series->has_value = series->has_value || std::ranges::any_of(tokens, &Token::is_value);
     }
   }

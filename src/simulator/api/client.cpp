@@ -172,7 +172,7 @@ class BuiltInClient {
   /// A rejection may name the leader by its address.
   [[nodiscard]] std::size_t successor_of(std::size_t node, const Response& rejection) const {
     for (std::size_t other = 0; other < addresses_.size(); ++other) {
-      if (other != node && rejection.text.find(addresses_[other]) != std::string::npos) return other;
+      if (other != node && rejection.text.contains(addresses_[other])) return other;
     }
     return (node + 1) % addresses_.size();
   }

@@ -213,7 +213,7 @@ class Learner {
         throw Question{std::string("the store sent the same response both when ") + subject + " took effect and when it did not:" +
                        quotation({shape}) + "\nIf this response means success (and the store therefore lost an update), pass " +
                        options_of_successes(meaning, shapes) + "\nIf it guarantees nothing, pass " + option(Meaning::unknown, shape) +
-                       (api_.write.find("{request_id}") == std::string::npos ? kRepeatedIds : "")};
+                       (!api_.write.contains("{request_id}") ? kRepeatedIds : "")};
       }
       by_worst_effect[worst->effect].push_back(shape);
     }

@@ -188,7 +188,7 @@ bool is_node_name(const Tokens& tokens, std::size_t place) {
 }
 
 bool is_status_code(const Tokens& tokens, std::size_t place) {
-  if (!tokens[place].has_digit() || tokens[place].text.find(':') != std::string::npos) return false;
+  if (!tokens[place].has_digit() || tokens[place].text.contains(':')) return false;
   const std::string field = field_of(tokens, place);
   for (std::size_t i = place; i > 0 && tokens[i - 1].text != field; --i) {
     if (tokens[i - 1].has_digit()) return false;

@@ -99,7 +99,7 @@ struct HttpTemplate {
                                          body.starts_with(kToken) || body.starts_with(kVariablePlaceholder);
     return !begins_with_placeholder && body.find_first_of("{[\"") == 0;
   }
-  [[nodiscard]] bool has_form() const { return !has_json() && body.find('=') != std::string::npos && body.find(' ') == std::string::npos; }
+  [[nodiscard]] bool has_form() const { return !has_json() && body.contains('=') && !body.contains(' '); }
   [[nodiscard]] std::string body_for(const Api& api, const Request& request) const {
     return filled(body, api, request, has_json() ? Encoding::json : has_form() ? Encoding::percent : Encoding::none);
   }
@@ -110,7 +110,7 @@ struct HttpTemplate {
 /// Returns the header with its line break, or "" if it would carry a token that the client does not have yet.
 std::string header_line(const std::string& header, const Api& api, const Request& request) {
   const std::string text = without_absent_token(header, api, request);
-  const bool lacks_token = !api.token.empty() && request.token == kNoToken && text.find(kToken) != std::string::npos;
+  const bool lacks_token = !api.token.empty() && request.token == kNoToken && text.contains(kToken);
   if (lacks_token || (text != header && text.ends_with(':'))) return "";
   const auto as_one_line = [](const std::string&, const std::string& name, const std::string& value) {
     const bool is_verbatim = name == kToken || name.starts_with(kVariablePlaceholder);
@@ -155,10 +155,10 @@ std::optional<std::string> line_request(const Api& api, const Request& request) 
   std::string text = template_for(api, request.kind);
   const bool splits_line = std::ranges::any_of(request.key, [](unsigned char c) { return c <= ' '; });
   const bool is_json = text.starts_with("{\"");
-  if (splits_line && !is_json && text.find("{key}") != std::string::npos) return std::nullopt;
+  if (splits_line && !is_json && text.contains("{key}")) return std::nullopt;
   replace_all(text, "\\r", "\r");
   replace_all(text, "\\n", "\n");
-  if (!text.ends_with('\n')) text += (api.write + api.read).find("\\r\\n") == std::string::npos ? "\n" : "\r\n";
+  if (!text.ends_with('\n')) text += !(api.write + api.read).contains("\\r\\n") ? "\n" : "\r\n";
   return filled(text, api, request, is_json ? Encoding::json : Encoding::none);
 }
 
@@ -189,7 +189,7 @@ std::optional<std::string> lack_of_template(const Api& api, Kind kind) {
   for (const auto& [name, is_needed] :
        {std::pair<std::string, bool>("key", true), {"value", kind != Kind::read}, {"expected", kind == Kind::cas}}) {
     const auto is_in = [&name = name](const std::string& where) {
-      return where.find("{" + name + "}") != std::string::npos || where.find("{" + name + "64}") != std::string::npos;
+      return where.contains("{" + name + "}") || where.contains("{" + name + "64}");
     };
     if (is_needed ? !is_in(with_headers) : is_in(text))
       return std::string("a template ") + (is_needed ? "with {" : "without {") + name + "}";
@@ -206,13 +206,11 @@ std::optional<std::string> lack_of_template(const Api& api, Kind kind) {
   return std::nullopt;
 }
 
-bool sends_token(const Api& api, Kind kind) {
-  return (template_for(api, kind) + joined(api.headers, "")).find(kToken) != std::string::npos;
-}
+bool sends_token(const Api& api, Kind kind) { return (template_for(api, kind) + joined(api.headers, "")).contains(kToken); }
 
 bool chooses_node(const Api& api) {
   const auto names_node = [&](const std::string& command) {
-    const auto is_in_command = [&](const char* placeholder) { return command.find(placeholder) != std::string::npos; };
+    const auto is_in_command = [&](const char* placeholder) { return command.contains(placeholder); };
     if (api.reads == Readers::sticky && is_in_command("{addresses}")) return true;  // the list then has only the client's own node
     return command.empty() || std::ranges::any_of(std::array{"{address}", "{host}", "{port}"}, is_in_command);
   };

@@ -111,7 +111,7 @@ Response parse_resp(std::string_view bytes) {
   for (std::int64_t items_left = 1; items_left > 0; --items_left) {
     if (end >= bytes.size()) return {};
     const char type = bytes[end];
-    if (std::string_view("+-:$*").find(type) == std::string_view::npos) return {State::malformed, "the response is not RESP"};
+    if (!std::string_view("+-:$*").contains(type)) return {State::malformed, "the response is not RESP"};
     const std::size_t line_end = bytes.find("\r\n", end);
     if (line_end == std::string_view::npos) return {};
     std::int32_t length = 0;

@@ -40,7 +40,7 @@ Value on_range(const std::string& name, bool reads, std::int64_t value) {
 bool is_refusal(const UserObject& script, const Value& answered, const Value& process) {
   const Value* const result = answered.member("result");
   const std::string* const word = result != nullptr ? result->as_string() : nullptr;
-  const bool is_own_word = word != nullptr && *word != "ok" && script.source().find(*word) != std::string::npos;
+  const bool is_own_word = word != nullptr && *word != "ok" && script.source().contains(*word);
   if (!is_own_word && (result == nullptr || *result != Value(false))) return false;
   try {  // it may be the answer of a first update
     const std::unique_ptr<UserObject::Server> server = script.serve();

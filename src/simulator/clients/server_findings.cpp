@@ -82,7 +82,7 @@ std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_s
     lack.fatal_line = shown(made.unavailable.substr(0, end));
     if (end != std::string::npos) lack.output = shown(made.unavailable.substr(end + 1)) + "\n";
   }
-  const bool names_option = made.unavailable.find("--liveness") != std::string::npos;
+  const bool names_option = made.unavailable.contains("--liveness");
   if (!names_option) lack.remark += std::string(lack.remark.empty() ? "" : " ") + kMoreTime;
   if (judges_servers || made.majority_stalled) findings.push_back(std::move(lack));
   return findings;

@@ -266,8 +266,7 @@ std::vector<std::string> warnings_of_compose(const std::string& errors) {
   for (Regex::Match match : Regex(R"re(level=warning msg="((\\.|[^"\\])*)")re").matches_in(errors)) {
     replace_all(match[1], "\\\"", "\"");
     const std::string warning = "Compose says: " + match[1];
-    if (warning.find("`version` is obsolete") == std::string::npos && std::ranges::count(warnings, warning) == 0)
-      warnings.push_back(warning);
+    if (!warning.contains("`version` is obsolete") && std::ranges::count(warnings, warning) == 0) warnings.push_back(warning);
   }
   std::ranges::sort(warnings);
   return warnings;

@@ -125,7 +125,7 @@ const Json& field_of(const Json& object, std::string_view name) {
 Json effective_mount(const Json& model, Json mount) {
   const Json& options = field_of(field_of(field_of(model, "volumes"), mount.value("source", "")), "driver_opts");
   if (mount.at("type") != "volume" || options.empty()) return mount;
-  const bool is_bind = options.value("o", "").find("bind") != std::string::npos;
+  const bool is_bind = options.value("o", "").contains("bind");
   mount["type"] = is_bind ? "bind" : options.value("type", "volume");
   if (is_bind) mount["source"] = options.at("device");
   return mount;

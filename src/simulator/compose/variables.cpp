@@ -78,7 +78,7 @@ OutsideValues::OutsideValues(const Request& request, const std::string& translat
     // `include` and `extends` name further files.
     for (const Regex::Match& name : Regex(R"((^|[\s"'\[])([\w./-]{1,200}\.ya?ml))").matches_in(text)) {
       const std::filesystem::path file = (folder / name[2]).lexically_normal();
-      const bool has_services = text_if_readable(file).find("services:") != std::string::npos;
+      const bool has_services = text_if_readable(file).contains("services:");
       if (has_services && std::ranges::count(files, file) == 0) files.push_back(file);
     }
   }
@@ -89,18 +89,18 @@ OutsideValues::OutsideValues(const Request& request, const std::string& translat
   std::ranges::copy(values_in_env_file(".env"), std::back_inserter(values_));
   const nlohmann::json leaves = nlohmann::json::parse(translation, nullptr, false).flatten();
   for (const auto& [path, leaf] : leaves.items()) {
-    if (leaf.is_string() && path.find("/environment/") != std::string::npos) values_.push_back(leaf);
+    if (leaf.is_string() && path.contains("/environment/")) values_.push_back(leaf);
   }
   // A value such as a service's name is public, and hiding it would garble the reports.
-  std::erase_if(values_, [this](const std::string& value) { return files_.find(value) != std::string::npos; });
+  std::erase_if(values_, [this](const std::string& value) { return files_.contains(value); });
 }
 
 bool OutsideValues::may_be_in(const std::string& path, const std::string& text) const {
-  if (std::ranges::any_of(values_, [&](const std::string& value) { return text.find(value) != std::string::npos; })) return true;
+  if (std::ranges::any_of(values_, [&](const std::string& value) { return text.contains(value); })) return true;
   static const Regex kSetting("/(command|entrypoint|healthcheck|user|working_dir)(/[0-9]+)?$");
-  if (path.find("/environment/") == std::string::npos) return !kSetting.matches_in(path).empty() && files_.find(text) == std::string::npos;
+  if (!path.contains("/environment/")) return !kSetting.matches_in(path).empty() && !files_.contains(text);
   const std::string name = path.substr(path.rfind('/') + 1);
-  const auto is_defined_with = [&](const char* sign) { return files_.find(name + sign + text) != std::string::npos; };
+  const auto is_defined_with = [&](const char* sign) { return files_.contains(name + sign + text); };
   return std::ranges::none_of(std::array{"=", ": ", ": \"", ": '", "\": \""}, is_defined_with);
 }
 

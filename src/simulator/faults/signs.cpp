@@ -83,7 +83,7 @@ bool claims_lead(std::string_view line) {
   constexpr std::string_view kEvent[] = {"leader elected"};
   const std::optional<std::string_view> before = text_before(kEvent, lower);
   const bool is_own_event = before && !before->ends_with("new ") && lower.find("leader") == lower.rfind("leader") &&
-                            lower.find("elected:") == std::string::npos && lower.find("follow") == std::string::npos;
+                            !lower.contains("elected:") && !lower.contains("follow");
   return is_own_event || text_before(kWords, lower).has_value();
 }
 
@@ -102,8 +102,7 @@ bool gives_up_lead(std::string_view line, std::string_view claim) {
       subject.find_first_of("0123456789") != std::string::npos && subject.find_first_of(".:]=") == std::string::npos && !is_time;
   const bool is_of_peer =
       subject.starts_with("peer") || std::count(subject.begin(), subject.end(), '.') == 3 || before->ends_with("peer " + subject);
-  return !is_of_peer &&
-         (!is_name || (" " + in_lower_case(claim.substr(0, claim.rfind("lead")))).find(" " + subject + " ") != std::string::npos);
+  return !is_of_peer && (!is_name || (" " + in_lower_case(claim.substr(0, claim.rfind("lead")))).contains(" " + subject + " "));
 }
 
 bool FollowedNode::shows_leader(Node from, Node to, Time now, bool is_late) {

@@ -13,7 +13,7 @@ struct Frame {
   std::string place = {};
 
   /// Returns `place` without its line number or offset.
-  [[nodiscard]] std::string file() const { return place.substr(0, place.find(place.find(':') == std::string::npos ? "+0x" : ":")); }
+  [[nodiscard]] std::string file() const { return place.substr(0, place.find(!place.contains(':') ? "+0x" : ":")); }
   friend bool operator==(const Frame&, const Frame&) = default;
 };
 

@@ -30,7 +30,7 @@ bool is_failed_check(std::string_view line) {
   constexpr std::string_view kParts[] = {
       ": Assertion `", "Assertion failed", "Assertion failure",       "TRAP: ",        "Invariant failure", "Fatal assertion",
       "PANIC: ",       "Check failed: ",   "ERROR: AddressSanitizer", "' is not true", "Guru Meditation"};
-  return std::ranges::any_of(kParts, [&](std::string_view sign) { return line.find(sign) != std::string_view::npos; });
+  return std::ranges::any_of(kParts, [&](std::string_view sign) { return line.contains(sign); });
 }
 
 bool names_deadly_signal(std::string_view line) {
@@ -50,9 +50,7 @@ constexpr std::string_view kPanickedAt = " panicked at ";
 /// Newer versions of Rust put the thread's id between the two parts.
 bool is_rust_panic(std::string_view line) { return line.find(kPanickedAt, line.find("thread '")) != std::string_view::npos; }
 
-bool speaks_of_assertion(std::string_view line) {
-  return line.find("ssert") != std::string_view::npos || line.find("ASSERT") != std::string_view::npos;
-}
+bool speaks_of_assertion(std::string_view line) { return line.contains("ssert") || line.contains("ASSERT"); }
 
 bool is_indented(std::string_view line) { return line.front() == ' ' || line.front() == '\t'; }
 bool is_in_word(char letter) { return std::isalnum(static_cast<unsigned char>(letter)) != 0; }
@@ -116,14 +114,14 @@ bool is_name_of_signal(const std::string& line) {
 std::string with_places(std::string code, std::string_view line) {
   for (const std::string& place : source_places_in(line)) {
     const std::string more = " (" + place + ")";
-    if (code.find(more) == std::string::npos) code += more;
+    if (!code.contains(more)) code += more;
   }
   return code;
 }
 
 std::string CrashReason::fatal_line() const { return errors.empty() ? line : joined(errors, kBetweenErrors); }
 
-std::string CrashReason::text() const { return line.find(place) == std::string::npos ? line + " (" + place + ")" : line; }
+std::string CrashReason::text() const { return !line.contains(place) ? line + " (" + place + ")" : line; }
 
 std::string CrashReason::headline() const {
   const auto in_short = [](const std::string& one) { return shortened(one, kLineBytesMax); };
@@ -131,7 +129,7 @@ std::string CrashReason::headline() const {
   // The only frame of an installed Python program outside its package is that of its launcher.
   const auto named = std::ranges::find_if(frames, [](const run::Frame& frame) { return frame.function != "<module>"; });
   const run::Frame where = named != frames.end() ? *named : frames.empty() ? run::Frame{.place = place} : frames.front();
-  if (words.find(where.place) != std::string::npos) return words;
+  if (words.contains(where.place)) return words;
   return words + (where.function.empty() ? "" : " in " + where.function) + " (" + where.place + ")";
 }
 
@@ -186,7 +184,7 @@ void CrashFinder::begin_rust_panic(const std::string& line) {
 /// A poisoned lock, or a failed join, only passes on the panic of another thread.
 void CrashFinder::take_rust_message(const std::string& line) {
   found_->line = "panic: " + line;
-  const bool passes_on = line.find("PoisonError") != std::string::npos || line.ends_with("Any { .. }");
+  const bool passes_on = line.contains("PoisonError") || line.ends_with("Any { .. }");
   if (!passes_on || !earlier_ || !earlier_->is_uncaught) return;
   found_ = earlier_;
   found_->at = now_;

@@ -22,7 +22,7 @@ constexpr std::size_t kDetailsMax = 3;
 
 bool has_any_word(std::string line, std::initializer_list<std::string_view> words) {
   for (char& letter : line) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  return std::ranges::any_of(words, [&](std::string_view word) { return line.find(word) != std::string::npos; });
+  return std::ranges::any_of(words, [&](std::string_view word) { return line.contains(word); });
 }
 
 bool announces_end(const std::string& line) {
@@ -47,7 +47,7 @@ run::Time begin_of_errors(const CrashReason& reason) {
 /// The line replaces those that it contains, whatever their numbers are.
 void add_line(std::vector<std::string>& lines, const std::string& line) {
   const std::string masked = masked_line(line);
-  const auto is_part = [&](const std::string& one) { return masked.find(masked_line(one)) != std::string::npos; };
+  const auto is_part = [&](const std::string& one) { return masked.contains(masked_line(one)); };
   const auto place = std::ranges::find_if(lines, is_part) - lines.begin();
   std::erase_if(lines, is_part);
   lines.insert(lines.begin() + place, line);
@@ -141,7 +141,7 @@ struct ErrorCollector {
 
   [[nodiscard]] bool is_stated_reason(const std::string& line) const {
     if (finder.latest() && is_part_of_stack(line)) return false;
-    return reason.lines.empty() && reason.line.find(line) != std::string::npos;
+    return reason.lines.empty() && reason.line.contains(line);
   }
 
   [[nodiscard]] bool is_diagnostics(const std::string& line, run::Time at) const {

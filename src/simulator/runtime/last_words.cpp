@@ -59,7 +59,7 @@ void LastWords::take(const tracer::DeadlySignal& signal, run::Time now) {
   for (std::size_t i = 0; i < std::min(signal.frames.size(), 2 * run::kFramesOfIdentity); ++i) {
     const auto& [function, place, has_indexed_line] = signal.frames[i];
     // An inlined function that the index does not list is not part of the identity, so that `known` entries can omit it.
-    const bool is_further = function.empty() && !has_indexed_line && place.find(':') != std::string::npos;
+    const bool is_further = function.empty() && !has_indexed_line && place.contains(':');
     if (death.frames.size() < run::kFramesOfIdentity) (is_further ? death.further_frames : death.frames).push_back({function, place});
     death.lines.push_back("    at " + (function.empty() ? "an unnamed function" : function) + " (" + place + ")");
   }
@@ -106,8 +106,7 @@ std::optional<CrashReason> LastWords::reason(const run::Ending& how, run::Time n
     TimedLines lines = lines_;
     // A shell says "Aborted" of its command.
     std::erase_if(lines, [&](const auto& line) { return is_name_of_signal(line.second); });
-    while (how.signal() != 0 && !lines.empty() && lines.back().second.find(strsignal(how.signal())) != std::string::npos && !report())
-      lines.pop_back();
+    while (how.signal() != 0 && !lines.empty() && lines.back().second.contains(strsignal(how.signal())) && !report()) lines.pop_back();
     const bool had_time = how.kind == run::Ending::Kind::exited || is_deliberate(how.signal());
     found = in_lines(lines, survived_until_, now, had_time ? Plain::counts : Plain::ignored);
     if (!found && had_time && !lines.empty() && now - lines.back().first <= kSilentEndWithin)

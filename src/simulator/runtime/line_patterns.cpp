@@ -22,7 +22,7 @@ bool looks_like_expression(std::string pattern) {
   replace_all(pattern, std::string(Secrets::kHidden), "secret");  // as in a saved configuration
   constexpr std::string_view kSigns[] = {".*", ".+", "|", "\\", "[0-9", "[a-z", "[A-Z", "[^", "(?"};
   return pattern.starts_with('^') || pattern.ends_with('$') || pattern.starts_with('*') || pattern.ends_with('*') ||
-         std::any_of(std::begin(kSigns), std::end(kSigns), [&](std::string_view sign) { return pattern.find(sign) != std::string::npos; });
+         std::any_of(std::begin(kSigns), std::end(kSigns), [&](std::string_view sign) { return pattern.contains(sign); });
 }
 
 bool has_flags(const std::string& pattern) {
@@ -58,7 +58,7 @@ std::string pattern_of_word(const std::string& word) {
 }  // namespace
 
 std::string plain_pattern(std::string text) {
-  const auto has_meaning = [](char letter) { return std::string_view("\\^$*+?()[]{}|").find(letter) != std::string_view::npos; };
+  const auto has_meaning = [](char letter) { return std::string_view("\\^$*+?()[]{}|").contains(letter); };
   std::replace_if(text.begin(), text.end(), has_meaning, '.');
   return text;
 }
@@ -71,7 +71,7 @@ std::string pattern_of_line(const std::string& line) {
     const auto end = is_in_word(*begin) ? std::find_if_not(begin, line.end(), is_in_word) : begin + 1;
     const std::string word(begin, end);
     const bool is_offset = begin != line.begin() && begin[-1] == '+' && word.starts_with("0x");
-    const bool stays = is_offset || places.find(":" + word + ")") != std::string::npos || word.find_first_of(kDigits) == std::string::npos;
+    const bool stays = is_offset || places.contains(":" + word + ")") || word.find_first_of(kDigits) == std::string::npos;
     pattern += stays ? plain_pattern(word) : pattern_of_word(word);
     begin = end;
   }
@@ -137,7 +137,7 @@ std::optional<std::string> LinePatterns::match(const std::string& line) const {
   std::size_t first = std::string::npos;
   for (const auto& search : searches_) first = std::min(first, search(line));
   if (first != std::string::npos) return line.substr(first);
-  return line.find(kEscape) == std::string::npos ? std::nullopt : match(without_escapes(line));
+  return !line.contains(kEscape) ? std::nullopt : match(without_escapes(line));
 }
 
 }  // namespace clio

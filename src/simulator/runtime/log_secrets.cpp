@@ -60,7 +60,7 @@ std::string plain_line_without_passwords(const std::string& line) {
   static constexpr std::string_view kSigns[] = {"passw",   "passphrase",    "requirepass", "masterauth", "secret", "apikey", "api_key",
                                                 "api-key", "authorization", "access_key",  "access-key", "_pass=", "_pwd="};
   const std::string lower = log_text_in_lower_case(line);
-  const auto has = [&](std::string_view sign) { return lower.find(sign) != std::string::npos; };
+  const auto has = [&](std::string_view sign) { return lower.contains(sign); };
   if (std::ranges::none_of(kSigns, has) && !(has("://") && has("@"))) return has("token") ? line_without_tokens(line, lower) : line;
   const std::string hidden = Secrets(shell_quoted(line)).hidden_in(line);
   return line_without_tokens(hidden, log_text_in_lower_case(hidden));
@@ -69,7 +69,7 @@ std::string plain_line_without_passwords(const std::string& line) {
 }  // namespace
 
 std::string log_line_without_passwords(const std::string& line) {
-  if (line.find(kEscape) != std::string::npos) {  // a colour may stand between a name and its value
+  if (line.contains(kEscape)) {  // a colour may stand between a name and its value
     const std::string plain = without_escapes(line);
     if (std::string hidden = plain_line_without_passwords(plain); hidden != plain) return hidden;
   }

@@ -19,8 +19,8 @@ std::string_view function_in(std::string_view line, std::string_view previous) {
     const std::string_view rest = text_after(text, " in ");
     return rest.substr(0, rest.find_first_of(" ("));
   }
-  if (!text.starts_with("at ")) return previous.ends_with(')') ? previous.substr(0, previous.rfind('(')) : "";         // Go
-  if (text.find('(') != std::string_view::npos) return text.substr(3, std::min(text.find('('), text.find(" (")) - 3);  // Java, JavaScript
+  if (!text.starts_with("at ")) return previous.ends_with(')') ? previous.substr(0, previous.rfind('(')) : "";  // Go
+  if (text.contains('(')) return text.substr(3, std::min(text.find('('), text.find(" (")) - 3);                 // Java, JavaScript
   if (!previous.starts_with(' ')) return "";
   const std::string_view of_rust = text_after(previous, ": ");
   return of_rust.starts_with(' ') ? text_after(of_rust.substr(0, of_rust.rfind("::h")), " - ") : of_rust;  // RUST_BACKTRACE=full, or 1
@@ -29,8 +29,7 @@ std::string_view function_in(std::string_view line, std::string_view previous) {
 }  // namespace
 
 bool is_of_python_library(std::string_view line) {
-  return line.starts_with("  File ") &&
-         (line.find("/lib/python") != std::string_view::npos || line.find("\"<frozen ") != std::string_view::npos);
+  return line.starts_with("  File ") && (line.contains("/lib/python") || line.contains("\"<frozen "));
 }
 
 /// The standard library is in lib/pythonX.Y. The folders of packages are those of Python's module sysconfig, and Debian's.
@@ -58,12 +57,10 @@ std::string without_group_margin(const std::string& line) {
 
 std::string place_in(std::string line) {
   constexpr std::string_view kUnnamed = "    at an unnamed function (";
-  if (line.starts_with(kUnnamed) && line.find("+0x") != std::string::npos)
-    return line.substr(kUnnamed.size(), line.size() - kUnnamed.size() - 1);
+  if (line.starts_with(kUnnamed) && line.contains("+0x")) return line.substr(kUnnamed.size(), line.size() - kUnnamed.size() - 1);
   constexpr std::string_view kPythonForm = "\", line ";
   if (const std::size_t python = line.find(kPythonForm); python != std::string::npos) line.replace(python, kPythonForm.size(), ":");
-  if (line.find("/runtime/") != std::string::npos || line.find("node:internal") != std::string::npos || is_of_python_library(line))
-    return "";
+  if (line.contains("/runtime/") || line.contains("node:internal") || is_of_python_library(line)) return "";
   for (std::size_t colon = line.find(':', 1); colon != std::string::npos; colon = line.find(':', colon + 1)) {
     const std::size_t begin = line.find_last_of(" \t/(\"[", colon) + 1, dot = line.rfind('.', colon);
     const std::size_t end = std::min(line.find_first_not_of("0123456789", colon + 1), line.size());
@@ -83,7 +80,7 @@ std::optional<run::Frame> frame_in(const std::string& line, std::string_view pre
     const std::string_view number = text_after(line, "\", line ");
     frame.place = line.substr(begin, end - begin).append(":").append(number.substr(0, number.find_first_of(", ")));
   }
-  if (frame.place.empty() || line.find("/rustc/") != std::string::npos) return std::nullopt;
+  if (frame.place.empty() || line.contains("/rustc/")) return std::nullopt;
   frame.function = function_in(line, previous);
   if (std::ranges::any_of(kOfLanguage, [&](std::string_view prefix) { return frame.function.starts_with(prefix); })) return std::nullopt;
   frame.function.erase(0, frame.function.rfind('/') + 1);  // the path of a package, or a module with its version

@@ -26,7 +26,7 @@ std::string as_valid_utf8(std::string text) {
 bool looks_like_error(std::string_view line) {
   constexpr std::string_view kSigns[] = {"error", "Error", "ERROR", "fail", "Fail", "FATAL", "corrupt", "Exception"};
   const bool has_level_of_glog = line.size() > 1 && line[0] == 'E' && std::isdigit(static_cast<unsigned char>(line[1])) != 0;
-  return has_level_of_glog || std::ranges::any_of(kSigns, [&](std::string_view sign) { return line.find(sign) != std::string_view::npos; });
+  return has_level_of_glog || std::ranges::any_of(kSigns, [&](std::string_view sign) { return line.contains(sign); });
 }
 
 std::string quoted_lines(const std::vector<std::string>& lines, const std::string& indent) {
@@ -66,7 +66,7 @@ void ServerLog::end_line(bool is_finished) {
       std::exchange(piece_before_, !is_finished && line_.size() == kLineBytesMax ? line_.substr(kLineBytesMax - kOverlap) : "") + line_;
   const std::string raw = std::exchange(line_, {});
   const std::string line = log_line_without_passwords(raw);
-  const std::string plain = raw.find(kEscape) == std::string::npos ? line : log_line_without_passwords(without_escapes(raw));
+  const std::string plain = !raw.contains(kEscape) ? line : log_line_without_passwords(without_escapes(raw));
   const std::string text = as_valid_utf8(plain.ends_with('\r') ? plain.substr(0, plain.size() - 1) : plain);
   const bool empty = text.find_first_not_of(" \t") == std::string::npos;
   if (!empty) last_.push_back(text), last_words_.take(text, now_);

@@ -239,7 +239,7 @@ class SimulatedRuntime final : public Runtime {
         return [&runtime, callback, state = state_, name = simulated.name, pieces = 0U,
                 certificates = EarlyCertificateFinder()](std::string_view bytes) mutable {
           constexpr unsigned kPiecesOfLineMax = 16;  // an unbuffered print makes a write for each word
-          if (bytes.find('\n') != std::string_view::npos || ++pieces % kPiecesOfLineMax == 0)
+          if (bytes.contains('\n') || ++pieces % kPiecesOfLineMax == 0)
             runtime.flood_.count(runtime.now(), [&] { return "the " + name + " writes"; }, bytes);
           if (certificates.finds(bytes)) runtime.remark_on_date(name);
           call(state, callback, bytes);

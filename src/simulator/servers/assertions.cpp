@@ -88,7 +88,7 @@ void Assertions::logged(const std::string& title, const std::string& written, co
 }
 
 void Assertions::hold_to_rules(const std::string& node, const std::string& title, const std::string& written, const std::string& shown) {
-  const bool hides = shown.find("***") != std::string::npos;
+  const bool hides = shown.contains("***");
   const std::optional<RuleWatch::Breach> breach = rules_.take({node, title, shown, now_(), hides ? without_escapes(written) : ""});
   if (!breach) return;
   const RuleWatch::Line& earlier = breach->earlier;

@@ -24,7 +24,7 @@ void add_member_commands(Launch& launch, const run::Cluster::Group& group, Membe
   members.nothing_else();
 }
 
-bool uses_version(const nlohmann::ordered_json* json) { return json != nullptr && json->dump().find("{version}") != std::string::npos; }
+bool uses_version(const nlohmann::ordered_json* json) { return json != nullptr && json->dump().contains("{version}"); }
 
 /// Those of the roles that use {version} to start, and that take faults.
 run::NodeSet nodes_with_versions(const Launch& launch, Members& file) {
@@ -85,7 +85,7 @@ void add_changes(Launch& launch, Members& file) {
 }
 
 void expect_version_in_each_start(const Launch& launch, Members& file) {
-  const auto has_it = [](const std::string& text) { return text.find("{version}") != std::string::npos; };
+  const auto has_it = [](const std::string& text) { return text.contains("{version}"); };
   if (launch.versions.order.empty() || uses_version(file.find("environment"))) return;
   for (const Launch::Process& one : launch.processes) {
     if (!has_it(one.command + one.first_start + one.join_command)) continue;

@@ -131,7 +131,7 @@ Launch::Texts environment_in(Members& owner) {
   if (variables == nullptr) return environment;
   if (!variables->is_object()) expected(where, *variables, "an object");
   for (const auto& [name, value] : variables->items()) {
-    if (name.empty() || name.find('=') != std::string::npos) expected("a name in " + where, name, "the name of an environment variable");
+    if (name.empty() || name.contains('=')) expected("a name in " + where, name, "the name of an environment variable");
     if (!value.is_string()) expected(std::string(where).append(".").append(name), value, "a string");
     environment.emplace_back(name, value.get<std::string>());
   }

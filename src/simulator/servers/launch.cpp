@@ -44,7 +44,7 @@ run::NodeSet Launch::homes_of(std::size_t session) const {
   run::NodeSet all, named;
   for (const run::Cluster groups = cluster(); const run::Cluster::Group& group : groups.groups()) {
     all.insert(group.node(session));
-    if (group.role != nullptr && client.find("{" + group.role->name + ".") != std::string::npos) named.insert(group.node(session));
+    if (group.role != nullptr && client.contains("{" + group.role->name + ".")) named.insert(group.node(session));
   }
   return named.empty() ? all : named;
 }
@@ -93,7 +93,7 @@ Result<SystemProgram, std::string> SystemProgram::named(const std::string& syste
 
 bool SystemProgram::takes_hidden_arguments() const {
   const Result<CommandOutput, std::string> help = output_of("exec " + command + " --help </dev/null");
-  return help && help->output.find("CLIO_ARGUMENT_1") != std::string::npos;
+  return help && help->output.contains("CLIO_ARGUMENT_1");
 }
 
 Launch launch_of_command(const std::string& server, std::size_t nodes) {

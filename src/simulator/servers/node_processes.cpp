@@ -21,7 +21,7 @@ std::string advice_on_early_end(const ServerNode& node, const run::Ending& how, 
   if (how.has_status(0)) return "\nA server must stay in the foreground: remove & and options such as --daemonize.";
   if (how.has_status(127)) return "\nThe shell did not find the command. Commands run in your working directory, with your PATH.";
   if (how.has_status(126)) return "\nThe shell cannot execute the command. Run it through its interpreter, or use chmod +x.";
-  if (last_lines.find("already in use") != std::string::npos) return "\nEach node needs its own ports: use {port} and {peer_port}.";
+  if (last_lines.contains("already in use")) return "\nEach node needs its own ports: use {port} and {peer_port}.";
   return "";
 }
 

@@ -55,7 +55,7 @@ bool has_other_ports(std::string_view text, const Launch& launch) {
   for (const std::string& prefix : port_prefixes(launch)) {
     for (const char* form : {"ports", "addresses"}) {
       const std::string name = std::string(kOtherPrefix) + prefix + form;
-      if (text.find("{" + name) != std::string_view::npos || text.find("." + name) != std::string_view::npos) return true;
+      if (text.contains("{" + name) || text.contains("." + name)) return true;
     }
   }
   return false;

@@ -128,7 +128,7 @@ std::vector<std::string> unknown_names_in(std::string_view list) {
   std::vector<std::string> names;
   for (const std::string& item : split_at_commas(list)) {
     const std::string name = item.substr(item.starts_with('-') ? 1 : 0);
-    if (!is_name_of_fault(name) && name != run::kRoundsName && name.find('=') == std::string::npos) names.push_back(name);
+    if (!is_name_of_fault(name) && name != run::kRoundsName && !name.contains('=')) names.push_back(name);
   }
   return names;
 }

@@ -154,7 +154,7 @@ void add_choices(Launch& launch, Members& file) {
   for (const auto& [name, values] : entries.items()) {
     expect_free_placeholder(launch, name, "a name in choices");
     if (!values.is_array() || values.empty()) expected("choices." + name, values, "an array of at least one value");
-    if (file.json().dump().find("{" + name + "}") == std::string::npos)
+    if (!file.json().dump().contains("{" + name + "}"))
       throw WrongMember{"choices." + name + " has no effect; write {" + name + "} where the chosen value should be inserted"};
     Launch::Choice choice{name, {}};
     for (const LaunchJson& value : values) {

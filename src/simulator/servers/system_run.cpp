@@ -46,7 +46,7 @@ constexpr const char* kExportArguments =
     R"sh(eval "set -- $CLIO_SETTINGS"; clio_n=1; for clio_word do export "CLIO_ARGUMENT_$clio_n=$clio_word"; clio_n=$((clio_n + 1)); done; )sh"
     R"sh(unset CLIO_SETTINGS "CLIO_ARGUMENT_$clio_n"; )sh";
 
-bool names_password(const std::string& settings) { return !Secrets(settings).empty() || settings.find("password=") != std::string::npos; }
+bool names_password(const std::string& settings) { return !Secrets(settings).empty() || settings.contains("password="); }
 
 /// A run with servers that run already. Settings that may hold a password reach the program through its environment.
 Result<ClientRunResult, std::string> run_at(const run::Scenario& config, const ServersToRun& run, ClientRunHooks hooks) {
@@ -119,7 +119,7 @@ Result<Launch, std::string> with_built_in_client(Launch launch, const ServersToR
   const std::string clio = launch.image_of_client ? clio_for_image().command : shell_quoted(platform::own_program().string());
   launch.client = "exec " + clio + " client --addresses " + shell_quoted(addresses.empty() ? "{addresses}" : addresses);
   const std::string commands = run.server + run.first_server;
-  const bool names_port = commands.find("{port") != std::string::npos || commands.find("{address") != std::string::npos;
+  const bool names_port = commands.contains("{port") || commands.contains("{address");
   if (!run.server.empty() && !names_port) launch.ports_of_client = ports_in(addresses);
   return launch;
 } catch (const WrongMember& wrong) {
@@ -276,7 +276,7 @@ Result<std::string, std::string> path_with(const std::vector<std::string>& folde
     std::error_code unknown;
     const std::string whole = std::filesystem::canonical(folder, unknown).string();
     if (!std::filesystem::is_directory(whole, unknown)) return Unexpected(folder + " cannot be put on the PATH: it is not a directory");
-    if (whole.find(':') != std::string::npos) return Unexpected(whole + " cannot be put on the PATH: it contains a colon");
+    if (whole.contains(':')) return Unexpected(whole + " cannot be put on the PATH: it contains a colon");
     path += whole + ":";
   }
   const char* const before = std::getenv("PATH");

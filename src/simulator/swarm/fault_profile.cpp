@@ -427,7 +427,7 @@ void add_asked(const Scenario& scenario, bool managed, FaultEffects& effects) {
     std::erase(kinds, Fault::Kind::clog);
   }
   // Servers need not sync at all, and rounds have restarts and stalls in few profiles. So these are missed only if the list names them.
-  const auto is_optional = [&](Fault::Kind kind) { return type_of(kind).is_late && swarm->list.find(name_of(kind)) == std::string::npos; };
+  const auto is_optional = [&](Fault::Kind kind) { return type_of(kind).is_late && !swarm->list.contains(name_of(kind)); };
   if (swarm) std::erase_if(kinds, is_optional);
   add_asked(kinds, effects);
   for (const std::string& name : all.commands) effects.try_emplace(name);

@@ -28,7 +28,7 @@ std::string_view argument_types(long number) {
       {"dxnn", " pread64 pwrite64 "}};
   const std::string name = " " + name_of_call(number) + " ";
   for (const auto& [types, names] : kCalls) {
-    if (names.find(name) != std::string_view::npos) return types;
+    if (names.contains(name)) return types;
   }
   return "";
 }

@@ -55,8 +55,7 @@ std::string name_of_function(const char* symbol) {
 }
 
 bool is_standard_source(std::string_view path) {
-  return path.starts_with("/usr/include/") || path.starts_with("/rustc/") || path.starts_with("library/") ||
-         path.find("/c++/") != std::string_view::npos;
+  return path.starts_with("/usr/include/") || path.starts_with("/rustc/") || path.starts_with("library/") || path.contains("/c++/");
 }
 
 /// Sets `line` to the innermost call below `scope` that has inlined the address, and that stands in the program's own source.
@@ -170,7 +169,7 @@ std::string stable_name(const std::string& function) {
 
 bool is_standard_function(const std::string& name) {
   return name.starts_with("std::") || name.starts_with("core::") || name.starts_with("__gnu_cxx::") || name.starts_with("_ZN3std") ||
-         (name.starts_with("_R") && name.find("_3std") != std::string::npos);
+         (name.starts_with("_R") && name.contains("_3std"));
 }
 
 /// Empty for a frame of the standard library or the runtime.
@@ -207,7 +206,7 @@ std::optional<std::vector<SignalFrame>> frames_below(pid_t thread, std::uint64_t
     // Of the C library, only the function that the program has called says something, such as fclose.
     const bool was_called = frames.empty() && !name.empty() && frame + 1 != all.end() && !frame[1].is_of_runtime();
     const bool is_standard = is_standard_function(name);
-    const bool has_inlined_own = is_standard && frame->any_line.find(".c") != std::string::npos;  // such as a thread's lambda
+    const bool has_inlined_own = is_standard && frame->any_line.contains(".c");  // such as a thread's lambda
     if (has_inlined_own || (!is_standard && (was_called || !frame->is_of_runtime())))
       frames.push_back({has_inlined_own ? "" : name, frame->any_line.empty() ? frame->module : frame->any_line, !frame->line.empty()});
     if (frame->raises()) frames.clear();

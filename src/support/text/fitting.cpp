@@ -78,7 +78,7 @@ void keep_word(std::string_view text, std::string_view word, std::size_t from, A
     const std::size_t end = at + word.size();
     const bool repeated = text.substr(end).starts_with(word) || text.substr(0, at).ends_with(word);
     const bool alone = (at == 0 || !is_letter_or_digit(text[at - 1])) && (end == text.size() || !is_letter_or_digit(text[end]));
-    if (!alone && !repeated && word.find(' ') == std::string_view::npos) continue;
+    if (!alone && !repeated && !word.contains(' ')) continue;
     abridgement.keep(at, end);
     ++places;
   }

@@ -55,7 +55,7 @@ bool is_in_setting_name(char c) { return std::isalnum(static_cast<unsigned char>
 
 /// The position of the first of `ends` from `begin` on that no backslash escapes, or the end of the text.
 std::size_t unescaped_end(std::string_view text, std::size_t begin, std::string_view ends) {
-  while (begin < text.size() && ends.find(text[begin]) == std::string_view::npos) begin += text[begin] == '\\' ? 2U : 1U;
+  while (begin < text.size() && !ends.contains(text[begin])) begin += text[begin] == '\\' ? 2U : 1U;
   return std::min(begin, text.size());
 }
 
@@ -335,7 +335,7 @@ class SecretFinder {
   std::size_t hide_value(const ShellText& word, std::size_t name, std::size_t name_end, bool fills_word) {
     const std::string_view text = word.text;
     const std::string_view rest = text.substr(name_end);
-    if (rest.starts_with('>') && rest.find("</") != std::string_view::npos) return hide(word, name_end + 1, text.find("</", name_end));
+    if (rest.starts_with('>') && rest.contains("</")) return hide(word, name_end + 1, text.find("</", name_end));
     const std::size_t bracket = rest.starts_with("]=") ? 1 : rest.starts_with("%5D=") || rest.starts_with("%5d=") ? 3 : 0;
     const std::size_t sign = text.find_first_not_of(" \t\n'\"", name_end + bracket);
     if (sign == std::string_view::npos || sign + 1 == text.size()) return name_end;
@@ -452,7 +452,7 @@ Secrets::Secrets(std::string_view command) {
     // A password such as "postgres" may also be the name of a program or a role. Hiding that name would garble reports, and reveal the
     // password.
     const bool is_word = value.find_first_not_of("abcdefghijklmnopqrstuvwxyz") == std::string::npos;
-    const bool is_name = is_word && command_.find('"' + value + '"') != std::string::npos;
+    const bool is_name = is_word && command_.contains('"' + value + '"');
     if (is_name || value.size() < kRepeatedSecretMin) continue;
     std::string unescaped = value;  // a raw variable has the secret as it was typed
     for (std::size_t at = 0; (at = unescaped.find('\\', at)) != std::string::npos; ++at) unescaped.erase(at, 1);
@@ -478,7 +478,7 @@ Secrets Secrets::of_pattern(const std::string& pattern) {
 void Secrets::insert_encodings(const std::string& value) {
   if (value.size() < kRepeatedSecretMin || value == kHidden) return;
   values_.insert(value);
-  if (value.find('\0') == std::string::npos) values_.insert(percent_encoded(value));
+  if (!value.contains('\0')) values_.insert(percent_encoded(value));
   for (const bool only_ascii : {false, true}) {
     const std::string json = nlohmann::json(value).dump(-1, ' ', only_ascii, nlohmann::json::error_handler_t::replace);
     values_.insert(json.substr(1, json.size() - 2));
@@ -512,7 +512,7 @@ std::string Secrets::hidden_in(const std::string& text, const Replacement& repla
 std::string Secrets::hidden_in_pattern(const std::string& text, const Replacement& replacement) const {
   Secrets distinctive;
   for (const std::string& value : values_) {
-    if (is_distinctive(value) && text.find(value) != std::string::npos) distinctive.values_.insert(value);
+    if (is_distinctive(value) && text.contains(value)) distinctive.values_.insert(value);
   }
   return distinctive.hidden_in(text, replacement);
 }

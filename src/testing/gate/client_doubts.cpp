@@ -26,9 +26,7 @@ std::string remark_on_rules(const std::string& api_text, const History& history,
       used[history.success(op) ? swapped : mismatch] =
           history.success(op) ? " means that a cas succeeded" : " means that a cas did not match";
   }
-  const auto quoted_rule = [](const std::string& rule) {
-    return rule.find('\'') == std::string::npos ? "'" + rule + "'" : shell_quoted(rule);
-  };
+  const auto quoted_rule = [](const std::string& rule) { return !rule.contains('\'') ? "'" + rule + "'" : shell_quoted(rule); };
   std::vector<std::string> claims;
   for (const auto& [meaning, claim] : used) claims.push_back(listed(api.rules_for(meaning), "or", quoted_rule) + claim);
   if (claims.empty()) return "";

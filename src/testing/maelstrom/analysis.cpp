@@ -68,7 +68,7 @@ const Recorded* first_foreign_operation(const Evidence& evidence) {
       " txn ",  " txn ",      " send poll assign crash "};
   const std::string_view known = kFunctions[static_cast<std::size_t>(evidence.test().workload)];
   for (const Recorded& operation : evidence.operations()) {
-    if (known.find(" " + evidence.function(operation) + " ") == std::string_view::npos) return &operation;
+    if (!known.contains(" " + evidence.function(operation) + " ")) return &operation;
   }
   return nullptr;
 }
@@ -237,7 +237,7 @@ std::string exceptions_member(const Evidence& evidence) {
   for (const Recorded& operation : evidence.operations()) {
     if (operation.outcome != Outcome::info || operation.answered.absent()) continue;
     const std::string_view rest = text.substr(operation.answered.begin + operation.answered.size);
-    if (rest.substr(0, rest.find('\n')).find(" :exception ") != std::string_view::npos) thrown.push_back(&operation);
+    if (rest.substr(0, rest.find('\n')).contains(" :exception ")) thrown.push_back(&operation);
   }
   std::string members = valid_member(Validity::valid);
   if (!thrown.empty())

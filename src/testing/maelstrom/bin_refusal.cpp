@@ -34,8 +34,8 @@ std::optional<std::string> file_refusal(const std::string& bin) {
   std::error_code error;
   const fs::file_status status = fs::status(bin, error);
   if (status.type() == fs::file_type::not_found) {
-    if (bin.find(' ') != std::string::npos) return "does not exist; pass only the program, and put its arguments after --";
-    return bin.find('/') == std::string::npos ? "does not exist in the current directory; PATH is not searched" : "does not exist";
+    if (bin.contains(' ')) return "does not exist; pass only the program, and put its arguments after --";
+    return !bin.contains('/') ? "does not exist in the current directory; PATH is not searched" : "does not exist";
   }
   if (error) return "cannot be opened: " + error.message();
   if (fs::is_directory(status)) return "is a directory; expected the node's program";
@@ -47,7 +47,7 @@ std::optional<std::string> file_refusal(const std::string& bin) {
   std::ifstream file(bin, std::ios::binary);
   file.read(beginning.data(), static_cast<std::streamsize>(beginning.size()));
   beginning.resize(static_cast<std::size_t>(file.gcount()));
-  const bool is_text = !beginning.empty() && beginning.find('\0') == std::string::npos;
+  const bool is_text = !beginning.empty() && !beginning.contains('\0');
   return is_text ? script_refusal(bin, beginning) : std::nullopt;
 }
 

@@ -24,8 +24,7 @@ Mistake no_json(std::string_view line, const std::string& fault) {
   std::string advice;
   if (line.substr(first).starts_with("{'")) advice = "Encode the message as JSON, as json.dumps does in Python.";
   if (line.find_first_not_of(" \t\r", first + 1) == std::string_view::npos) advice = "Do not spread a message over several lines.";
-  if (line.find("}{") != std::string_view::npos)
-    advice = "Write each message and its newline in a single call, and hold a lock if there are several threads.";
+  if (line.contains("}{")) advice = "Write each message and its newline in a single call, and hold a lock if there are several threads.";
   return bad_line("not-json",
                   "wrote a line that is not JSON (" + fault + ")" + expected.substr(0, expected.size() - (advice.empty() ? 1 : 0)) + advice,
                   line);

@@ -211,7 +211,7 @@ Result<StoredRun, std::string> read_stored_run(const fs::path& folder) {
   stored.by_maelstrom = !fs::exists(run_file, unknown);
   if (stored.by_maelstrom) {
     stored.options = options_in_jepsen_log(folder / "jepsen.log");
-    if (stored.run.history.find(":f :poll") != std::string::npos && fs::is_regular_file(folder / "history.txt", unknown)) {
+    if (stored.run.history.contains(":f :poll") && fs::is_regular_file(folder / "history.txt", unknown)) {
       std::ifstream printed(folder / "history.txt", std::ios::binary);
       stored.run.printed_history.assign(std::istreambuf_iterator<char>(printed), {});
     }

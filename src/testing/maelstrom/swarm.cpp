@@ -92,7 +92,7 @@ Test with_episodes(Test test) {
 Result<run::Swarm, std::string> swarm_of_nodes(std::string_view list) {
   const std::vector<std::string> items = split_at_commas(faults_in_microseconds(list));
   for (const std::string& item : items) {
-    if (item.find('=') != std::string::npos && !item.starts_with("scale="))
+    if (item.contains('=') && !item.starts_with("scale="))
       return Unexpected("found \"" + item + "\"; in a Maelstrom test, swarm accepts only the parameter scale");
   }
   std::vector<run::Swarm::Kind> kinds;

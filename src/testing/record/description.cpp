@@ -39,7 +39,7 @@ TestDescription description_of(const store::RunConfig& config) {
 }
 
 TestDescription description_of(ServersToRun servers, std::optional<RuntimeKind> runtime) {
-  const bool has_password_file = (servers.system + servers.login_options()).find("--password-file") != std::string::npos;
+  const bool has_password_file = (servers.system + servers.login_options()).contains("--password-file");
   servers.at = with_users_marked(servers.at, has_password_file);
   if (!servers.key_prefix && !servers.at.empty()) servers.key_prefix = kOwnKeyPrefix;
   const RuntimeKind usual = servers.are_own() ? RuntimeKind::sim : RuntimeKind::tcp;

@@ -37,7 +37,7 @@ struct TestField {
   bool is_compared = true;          ///< whether `clio gate --base` reports a change
 
   [[nodiscard]] std::string option() const;
-  [[nodiscard]] bool has_assignments() const { return type.find('=') != std::string_view::npos; }
+  [[nodiscard]] bool has_assignments() const { return type.contains('='); }
   /// Returns the arguments of each occurrence of the option. Empty if the field is not set.
   [[nodiscard]] std::vector<Texts> arguments(FieldValues values) const;
 };

@@ -91,7 +91,7 @@ GateJson schema_of(const Setting& setting) {
   GateJson json{{"description", setting.about}};
   if (type == "yes|no") {
     json["oneOf"] = parsed(R"([{"type": "boolean"}, {"enum": ["yes", "no"]}])");
-  } else if (type.find('|') != std::string_view::npos && !type.starts_with("FILE")) {
+  } else if (type.contains('|') && !type.starts_with("FILE")) {
     std::vector<std::string> words;
     json["enum"] = boost::split(words, type, [](char c) { return c == '|'; });
   } else if (type == "N" || type == "US" || type == "K") {

@@ -155,7 +155,7 @@ class Replayer {
     const int status = shell("(" + command + "\n) >" + quoted_path(said), saved_.project);
     std::istringstream lines(run::file_text(said) + run::file_text(folder / kMaelstromLog));
     for (std::string line; std::getline(lines, line);) {
-      if (line.find((folder / "logs").string()) == std::string::npos) out_ << line << '\n';  // these logs are not kept
+      if (!line.contains((folder / "logs").string())) out_ << line << '\n';  // these logs are not kept
     }
     const std::optional<run::RunRecord> record = run::read_record(record_file);
     const bool is_unusable = !saved_.test.is(kMaelstrom) && status == exit_status(ExitStatus::unusable);

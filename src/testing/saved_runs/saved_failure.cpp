@@ -39,7 +39,7 @@ bool is_described_by(const run::Finding& finding, const std::string& sentence) {
   if (const std::string prefix = run::kFailedCheck; finding.code.starts_with(prefix))
     exact_parts.push_back('"' + finding.code.substr(prefix.size()) + '"');
   for (const std::string& part : exact_parts) {
-    if (finding.what.find(part) != std::string::npos && sentence.find(part) == std::string::npos) return false;
+    if (finding.what.contains(part) && !sentence.contains(part)) return false;
   }
   return masked_line(sentence) == masked_line(finding.what);
 }

@@ -118,7 +118,7 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
                                  : coverage.faults.empty()              ? "no faults injected by Clio"
                                                                         : "no fault had an effect",
                                  percentage(all) + " of " + many(all.asked, "operation") + " succeeded"};
-  const bool has_roles = !coverage.nodes.empty() && coverage.nodes.begin()->first.find('-') != std::string::npos;
+  const bool has_roles = !coverage.nodes.empty() && coverage.nodes.begin()->first.contains('-');
   if (const std::size_t serving = names_where(coverage.nodes, serves).size(); coverage.nodes.size() > 1)
     lines.back() += "; " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") +
                     many(coverage.nodes.size(), "node") + (has_roles ? " that clients contact" : "") + " served requests";

@@ -50,7 +50,7 @@ TEST(ObjectWorkload, CanBeCarriedOutWhereItShips) {
   std::size_t asked = 0;
   for (const std::span<const ShippedObject> objects : {shipped_objects(), built_in_texts()}) {
     for (const ShippedObject& shipped : objects) {
-      if (shipped.text.find("function workload") == std::string_view::npos) continue;
+      if (!shipped.text.contains("function workload")) continue;
       const std::shared_ptr<const UserObject> object = object_named_or_built_in(shipped.name);
       ObjectWorkload workload(*object);
       const std::unique_ptr<UserObject::Server> server = object->serve();

@@ -91,7 +91,7 @@ TEST(DeploymentOf, ReadsOrRefusesRandomTextAndClioHidesWhatItTakesForThePassword
     }
     const systems::Deployment read = systems::deployment_of(at, kSomeUrlForm);
     ASSERT_EQ(servers_in_urls(at), read.addresses.size()) << at;
-    if (password.find(",db://") != std::string::npos) continue;  // that begins another URL
+    if (password.contains(",db://")) continue;  // that begins another URL
     ++accepted;
     ASSERT_EQ(read.addresses, std::vector<std::string>{"host:9"}) << at;
     ASSERT_EQ(urls_without_passwords(at), "db://me:***@host:9/d") << at;

@@ -18,7 +18,7 @@ struct Printed {
   int status = 0;
   std::string text;  ///< standard output and standard error
 
-  [[nodiscard]] bool has(const std::string& part) const { return text.find(part) != std::string::npos; }
+  [[nodiscard]] bool has(const std::string& part) const { return text.contains(part); }
 };
 
 /// Runs a shell command with no input and waits for it to exit.

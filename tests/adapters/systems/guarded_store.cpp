@@ -19,7 +19,7 @@ void GuardedStore::SetUp() {
 std::string GuardedStore::file() const { return shell_quoted((folder_.path() / "run.jsonl").string()); }
 
 Printed GuardedStore::record(const std::string& arguments, const std::string& environment) const {
-  const std::string clients = arguments.find("--clients") == std::string::npos ? " --clients 2" : "";
+  const std::string clients = !arguments.contains("--clients") ? " --clients 2" : "";
   Printed run = clio_record("--system '" + system_ + " --timeout 60000' --deadline 60s --liveness 120s --ops 40 --settle 0 -o " + file() +
                                 clients + " " + arguments,
                             "rm -f " + file() + "; " + environment);

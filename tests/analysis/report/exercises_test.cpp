@@ -16,7 +16,7 @@ std::string answer_to(const std::string& text, const std::vector<const Model*>& 
 }
 
 testing::AssertionResult says(const std::string& answer, const std::string& words) {
-  return answer.find(words) != std::string::npos ? testing::AssertionSuccess() : testing::AssertionFailure() << answer;
+  return answer.contains(words) ? testing::AssertionSuccess() : testing::AssertionFailure() << answer;
 }
 
 TEST(TypedDiagram, BeginsWithYesOrNo) {

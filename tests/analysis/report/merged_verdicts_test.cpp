@@ -70,8 +70,7 @@ TEST_P(SharesOfKeys, SayTogetherWhatTheWholeIs) {
       const Result<MergedVerdicts, std::string> merged = merged_verdicts(files);
       ASSERT_TRUE(merged) << merged.error();
       EXPECT_EQ(merged->outcome, stale < 0 ? ExitStatus::holds : ExitStatus::violated);
-      const bool named =
-          merged->json.find("\"operations\":[" + std::to_string(2 * stale)) != std::string::npos;  // by its place in the whole file
+      const bool named = merged->json.contains("\"operations\":[" + std::to_string(2 * stale));  // by its place in the whole file
       EXPECT_EQ(named, stale >= 0) << merged->json;
       EXPECT_NE(merged->text.find("240 operations, checked in 5 shards\n  " +
                                   std::string(stale < 0 ? "✓ linearizable  satisfied\n  ✓ cache" : "✗ linearizable  violated in shard ")),

@@ -22,7 +22,7 @@ class TextWithTrigger : public std::stringbuf {
 
  protected:
   int sync() override {
-    if (action_ && view().find(phrase_) != std::string_view::npos) std::exchange(action_, nullptr)();
+    if (action_ && view().contains(phrase_)) std::exchange(action_, nullptr)();
     return 0;
   }
 
@@ -60,7 +60,7 @@ class WatchEveryLine : public testing::Test {
     std::ofstream(path_, std::ios::app) << text;
     (void)std::raise(SIGINT);
   }
-  [[nodiscard]] bool said(const char* phrase) const { return said_.find(phrase) != std::string::npos; }
+  [[nodiscard]] bool said(const char* phrase) const { return said_.contains(phrase); }
 
   test::TemporaryFolder folder_;
   std::string path_ = folder_.write("run.rec", run_that_reads(2)), checkpoint_ = path_ + ".watch", said_;

@@ -99,7 +99,7 @@ TEST_P(Documents, ShowWhatTheProgramDoes) {
   const std::vector<Example> all = examples(root / GetParam());
   EXPECT_FALSE(all.empty());
   for (const Example& example : all) {
-    const bool simulates = example.command.find(" --server ") != std::string::npos || example.command.starts_with("clio maelstrom test");
+    const bool simulates = example.command.contains(" --server ") || example.command.starts_with("clio maelstrom test");
     if (simulates && !why_no_simulator().empty()) GTEST_SKIP() << why_no_simulator();
     if (example.command.starts_with("clio gate gate.json")) limit_shrinking(folder / "gate.json");
     const std::size_t told = example.command.find("# exit ");

@@ -196,7 +196,7 @@ class LevelComparison {
   void compare(const std::string& level, const LevelHistory& history, bool holds) {
     const std::string file = folder_.write("history.edn", history.text());
     const Said said = run_clio({"elle-cli", "--verbose", "-m", history.lists ? "list-append" : "rw-register", "-c", level, file});
-    const bool untested = said.status == 3 && said.text.find(R"("verdict":"satisfied")") != std::string::npos;  // no dependencies
+    const bool untested = said.status == 3 && said.text.contains(R"("verdict":"satisfied")");  // no dependencies
     EXPECT_EQ(untested ? 0 : said.status, holds ? 0 : 1) << history.text() << said.text;
     EXPECT_EQ(said.text.find("a bug in Clio"), std::string::npos) << history.text() << said.text;
     ++(holds ? satisfied_ : violated_);

@@ -100,7 +100,7 @@ bool mentions(std::string text, std::string name) {
   for (std::string* one : {&text, &name}) {
     for (char& c : *one) c = std::isalnum(static_cast<unsigned char>(c)) != 0 ? static_cast<char>(std::tolower(c)) : ' ';
   }
-  return (" " + text + " ").find(" " + name + " ") != std::string::npos;
+  return (" " + text + " ").contains(" " + name + " ");
 }
 
 // Running the program.

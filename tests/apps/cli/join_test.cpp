@@ -29,7 +29,7 @@ class JoinedLogs : public testing::Test {
     more.insert(more.end(), {"--join", "-m", model, a, b});
     return check(more);
   }
-  [[nodiscard]] bool said(const std::string& phrase) const { return said_.find(phrase) != std::string::npos; }
+  [[nodiscard]] bool said(const std::string& phrase) const { return said_.contains(phrase); }
 
   test::TemporaryFolder folder_;
   std::string said_;

@@ -25,7 +25,7 @@ class Leniency : public testing::Test {
   }
   /// Ann's read can only be explained by a delete that Bob calls later.
   [[nodiscard]] std::string cleaned_up() const { return table("ann,put,cart,3,1,2\nann,get,cart,,3,4\nbob,delete,cart,,5,6\n"); }
-  static bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+  static bool has(const std::string& text, const std::string& part) { return text.contains(part); }
   static std::string said(const std::string& models, const std::string& file) {
     return test::run_clio({"check", "--json", "-m", models, file}).text;
   }

@@ -24,7 +24,7 @@ class Unread : public testing::Test {
     return said.status;
   }
   [[nodiscard]] testing::AssertionResult says(std::string_view words) const {
-    return text_.find(words) != std::string::npos ? testing::AssertionSuccess() : testing::AssertionFailure() << text_;
+    return text_.contains(words) ? testing::AssertionSuccess() : testing::AssertionFailure() << text_;
   }
 
   test::TemporaryFolder folder_;

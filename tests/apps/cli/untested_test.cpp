@@ -22,7 +22,7 @@ class Untested : public testing::Test {
       for (std::string line : operations) {
         for (std::size_t at = line.find('#'); at != std::string::npos; at = line.find('#')) line.replace(at, 1, std::to_string(round));
         time += 2;
-        const std::string response = line.find("unknown") == std::string::npos ? ",\"return\":" + std::to_string(time + 1) : "";
+        const std::string response = !line.contains("unknown") ? ",\"return\":" + std::to_string(time + 1) : "";
         text += "{" + line + ",\"call\":" + std::to_string(time) + response + "}\n";
       }
     }

@@ -16,7 +16,7 @@ namespace {
 
 using nlohmann::json;
 
-bool says(const std::string& sentences, const std::string& part) { return sentences.find(part) != std::string::npos; }
+bool says(const std::string& sentences, const std::string& part) { return sentences.contains(part); }
 
 /// Takes more steps, and expects that the last of them says this.
 void expect_told(PageRun& run, const std::vector<std::string>& steps, const std::string& part) {

@@ -34,7 +34,7 @@ json moment_with(const std::string& name, const std::string& part) {
   const json scenario = lecture_scenario(name);
   const std::vector<std::string> story = store_answer({{"scenario", scenario}}).at("story");
   for (std::size_t i = 0; i < story.size(); ++i) {
-    if (story[i].find(part) != std::string::npos) return store_answer({{"scenario", scenario}, {"position", i + 1}});
+    if (story[i].contains(part)) return store_answer({{"scenario", scenario}, {"position", i + 1}});
   }
   ADD_FAILURE() << "no moment has " << part;
   return json::object();

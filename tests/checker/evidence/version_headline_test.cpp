@@ -165,7 +165,7 @@ bool expect_words_for_contradiction(const History& history, const Model& model, 
   EXPECT_TRUE(
       std::any_of(operations.begin(), operations.end(), [&](OpId op) { return headline.find(words.process(op)) != std::string::npos; }));
   EXPECT_LE(std::count(headline.begin(), headline.end(), '.'), 1);
-  const bool names_more_reads = headline.find("; the violation also ") != std::string::npos;
+  const bool names_more_reads = headline.contains("; the violation also ");
   EXPECT_LT(std::count(headline.begin(), headline.end(), ' '), names_more_reads ? 75 : 50);
   for (const char* unwanted : {"(op ", "t=", "R(", "W(", "  ", "Suppose"}) EXPECT_EQ(headline.find(unwanted), std::string::npos);
   std::istringstream proof(sentence_of(at, *contradiction, words));

@@ -142,8 +142,8 @@ class RandomProgram {
     for (std::size_t left = shape.transactions ? 4 : 5 + dice.below(3); left > 0; --left) {
       std::string& line = lines[dice.below(processes)];
       const std::string step = shape.transactions ? "[" + operation() + " " + operation() + "]" : operation();
-      const bool open = step.find('@') != std::string::npos;
-      const bool unusual = shape.irregular && !open && step.find(':') == std::string::npos && dice.chance(25);
+      const bool open = step.contains('@');
+      const bool unusual = shape.irregular && !open && !step.contains(':') && dice.chance(25);
       line += std::string(1 + dice.below(6), ' ') + step + (!unusual ? "" : dice.chance(70) ? "?" : "!");
       if (!open && !unusual) line += std::string(dice.below(8), '-');
     }

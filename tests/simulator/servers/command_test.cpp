@@ -120,7 +120,7 @@ class RecordServers : public testing::Test {
     const std::string text = file(name);
     return nlohmann::json::parse(text.substr(0, text.find('\n')));
   }
-  [[nodiscard]] bool printed(const std::string& words) const { return printed_.find(words) != std::string::npos; }
+  [[nodiscard]] bool printed(const std::string& words) const { return printed_.contains(words); }
 
   TemporaryFolder folder_;
   std::string printed_;

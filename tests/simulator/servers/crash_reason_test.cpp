@@ -93,7 +93,7 @@ TEST(LastWords, AreNoLineThatTheProgramHasSurvived) {
     for (const std::string fatal : {"panic: a gap", "kv: a.c:1: f: Assertion `x' failed.", "the log has a gap", ""}) {
       ServerLog log;
       log.take(harmless + "\n", 1);
-      if (fatal.find(':') == std::string::npos) log.last_words().survived(2);
+      if (!fatal.contains(':')) log.last_words().survived(2);
       log.take(fatal + "\n", 50 * run::kMillisecond);
       EXPECT_EQ(log.last_words().reason({.number = 1}, 50 * run::kMillisecond).value_or(CrashReason()).line, fatal) << harmless;
     }
@@ -160,7 +160,7 @@ TEST(LastWords, AreAllFinalErrorLines) {
 
 TEST(LastWords, IncludeCausesThatDoNotSoundLikeErrors) {
   const auto has_gap = [](const std::vector<std::pair<run::Time, std::string>>& output) {
-    return exit_after(output).code().find("a gap") != std::string::npos;
+    return exit_after(output).code().contains("a gap");
   };
   const std::string exception = "Traceback (most recent call last):\n  File \"kv.py\", line 9, in main\nRuntimeError: broken\n";
   EXPECT_TRUE(

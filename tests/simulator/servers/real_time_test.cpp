@@ -68,7 +68,7 @@ class RealTime : public testing::Test {
                          [&](const run::TraceEvent& event) { return event.what == what && has(event.text, text); });
   }
   static testing::AssertionResult has(const std::string& text, const std::string& part) {
-    return testing::AssertionResult(text.find(part) != std::string::npos) << text;
+    return testing::AssertionResult(text.contains(part)) << text;
   }
 
   test::TemporaryFolder files_;

@@ -137,7 +137,7 @@ class RealDisks : public SimulatorTest {
     SCOPED_TRACE(real.sequence);
     note_if_impossible(real.sequence, DiskFormat::ext4, real.ext4);
     note_if_impossible(real.sequence, DiskFormat::xfs, real.xfs);
-    if (real.sequence.find('~') == std::string::npos) expect_always_kept(real);
+    if (!real.sequence.contains('~')) expect_always_kept(real);
   }
 
   std::size_t impossible_states_ = 0;

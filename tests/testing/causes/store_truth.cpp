@@ -12,7 +12,7 @@ using Event = run::TraceEvent::What;
 /// How many writes a node says that it has applied.
 Version applied_count(const std::string& state) {
   for (const std::string label : {"applied ", "origin, version ", "complete to ", "clock "}) {
-    if (state.find(label) == std::string::npos) continue;
+    if (!state.contains(label)) continue;
     std::istringstream numbers(state.substr(state.find(label) + label.size()));
     Version sum = 0;
     for (Version number = 0; numbers >> number;) sum += number;
@@ -87,7 +87,7 @@ void StoreTruth::restart(std::size_t event, const std::string& state) {
   for (const auto& [write, version] : now_[node]) {
     const store::Command& command = run_.operations[write].command;
     const std::string value = std::to_string(command.value.value_or(0));
-    if (state.find(" = " + value + " at") != std::string::npos || (state + ",").find("decided " + value + ",") != std::string::npos) {
+    if (state.contains(" = " + value + " at") || (state + ",").contains("decided " + value + ",")) {
       kept_of_key[command.key] = version;
     }
   }

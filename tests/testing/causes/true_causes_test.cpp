@@ -28,7 +28,7 @@ struct CauseTable {
     ++reads;
     if (stated_cause == "unknown") return;
     ++stated;
-    if (stated_cause == real_cause || (real_cause.starts_with("failover and ") && real_cause.find(stated_cause) != std::string::npos)) {
+    if (stated_cause == real_cause || (real_cause.starts_with("failover and ") && real_cause.contains(stated_cause))) {
       ++right;
     } else {
       wrong.try_emplace(stated_cause + " instead of " + real_cause, where);

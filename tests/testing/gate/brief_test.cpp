@@ -19,9 +19,7 @@ class BriefReport : public testing::Test {
     const Rerun rerun{.command = "clio gate gate.json", .calibration_seconds = 20, .runs_seconds = 34};
     return text_report(result_, 200, Palette(), Caught::hidden, detail, rerun);
   }
-  [[nodiscard]] bool has(const std::string& text, Detail detail = Detail::brief) const {
-    return report(detail).find(text) != std::string::npos;
-  }
+  [[nodiscard]] bool has(const std::string& text, Detail detail = Detail::brief) const { return report(detail).contains(text); }
   Failure& fail() {
     one().grades = {{Grade::passed, 99}, {Grade::violated, 1}};
     one().violated["linearizable"] = 1;

@@ -15,7 +15,7 @@ class Debug : public GateOfServers {
     ASSERT_EQ(failure().operations_after, 2U);
   }
   int debug(const std::string& options) { return shell("\"$clio\" debug clio-gate/latest/" + failure().folder + " " + options); }
-  bool has_said(const std::string& part) { return said().find(part) != std::string::npos; }
+  bool has_said(const std::string& part) { return said().contains(part); }
 };
 
 TEST_F(Debug, GoesToAMomentAndFindsWhenTheRunWentWrong) {

@@ -129,7 +129,7 @@ TEST(Accounts, FindEveryKindAmongTheFirstEightSeeds) {
       add_asked(profiles.draw(first), /*managed=*/true, asked);
       for (std::uint64_t seed = first; seed < first + 8; ++seed) {
         const run::Scenario profile = profiles.draw(seed);
-        if (profile.faults.rounds || std::string_view(list).find("-rounds") != std::string::npos) asked.erase("round");
+        if (profile.faults.rounds || std::string_view(list).contains("-rounds")) asked.erase("round");
         for (const run::Fault& fault : schedule_of_servers(profile)) {
           if (fault.at >= profile.duration / 3) continue;  // the operations may be over by then
           asked.erase(std::string(name_of(fault.kind)));

@@ -61,13 +61,13 @@ class GateOfServers : public testing::Test {
     }
   }
   [[nodiscard]] std::string summary() const { return text_of(latest() / "summary.md"); }
-  [[nodiscard]] bool has_advised(const std::string& text) const { return summary().find(text) != std::string::npos; }
+  [[nodiscard]] bool has_advised(const std::string& text) const { return summary().contains(text); }
   /// True if the last output contains `text`, regardless of line wrapping.
   [[nodiscard]] bool has_said(const std::string& text) const {
     std::istringstream words(said());
     std::string flat;
     for (std::string word; words >> word;) flat += " " + word;
-    return flat.find(text) != std::string::npos || said().find(text) != std::string::npos;
+    return flat.contains(text) || said().contains(text);
   }
 
   /// Returns the result as JSON, without the elapsed time, the directory and the commands, which vary between runs.

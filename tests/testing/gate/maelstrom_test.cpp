@@ -19,7 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool mentions(const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; }
+bool mentions(const std::string& text, std::string_view part) { return text.contains(part); }
 
 Result<Config, std::string> maelstrom_config(const std::string& subject, const std::string& others = "") {
   return read_config(R"({"clio_gate": 1, "workloads": {"fast": "--rate 100", "plain": {"ops": 10}},

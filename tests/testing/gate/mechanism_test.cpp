@@ -13,7 +13,7 @@ class Mechanism : public GateOfServers {
     subject().update({{"keeps", nlohmann::json::array()}, {"canary", true}, {"caught", {"linearizable"}}, {"advice", "Sync the log."}});
     subject().update(mechanism);
   }
-  bool has_advice() { return result_json(result()).find("Sync the log.") != std::string::npos; }
+  bool has_advice() { return result_json(result()).contains("Sync the log."); }
 };
 
 TEST_F(Mechanism, IsAnAnomaly) {

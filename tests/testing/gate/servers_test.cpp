@@ -7,7 +7,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool says(const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; }
+bool says(const std::string& text, std::string_view part) { return text.contains(part); }
 
 TEST_F(GateOfServers, ShrinksALostWriteNamesItsFaultsAndReplaysItElsewhere) {
   set_flaws("no-fsync");

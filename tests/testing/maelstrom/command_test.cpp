@@ -137,7 +137,7 @@ class MaelstromCommand : public testing::Test {
     std::ifstream file(folder_ / name);
     return {std::istreambuf_iterator<char>(file), {}};
   }
-  [[nodiscard]] bool printed(const std::string& part) const { return out_.find(part) != std::string::npos; }
+  [[nodiscard]] bool printed(const std::string& part) const { return out_.contains(part); }
   [[nodiscard]] std::string line_after(const std::string& line) const {
     const std::size_t begin = out_.find(line + "\n") + line.size() + 1;
     return out_.substr(begin, out_.find('\n', begin) - begin);

@@ -108,7 +108,7 @@ class WrittenRun {
 };
 
 inline testing::AssertionResult has_part(const std::string& text, const std::string& part) {
-  if (text.find(part) != std::string::npos) return testing::AssertionSuccess();
+  if (text.contains(part)) return testing::AssertionSuccess();
   return testing::AssertionFailure() << "no \"" << part << "\" in:\n" << text;
 }
 

@@ -252,7 +252,7 @@ TEST_F(ScenarioShrinking, LeavesOutStepsOfTransactions) {
   const Value needed = Value::Array{"w", 2, 1}, other = Value::Array{"r", 1, nullptr};
   whole_.plan = {call_of(0, {.f = "txn", .value = Value::Array{other, needed, other}})};
   const Shrunk result = shrunk([&](const Scenario& scenario, RunRecord& made) {
-    if (scenario_text(scenario, test_).find(needed.to_json()) != std::string::npos) made.findings = {found("exited")};
+    if (scenario_text(scenario, test_).contains(needed.to_json())) made.findings = {found("exited")};
   });
   EXPECT_EQ(invocation_of(result.smallest.plan->at(0)).value.to_json(), R"([["w",2,1]])");
 }

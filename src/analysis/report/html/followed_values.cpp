@@ -91,15 +91,15 @@ void choose_updates(const History& history, const Counterexample& counterexample
 /// Where the text has the value, after one of the anchors.
 std::optional<std::size_t> offset_of(std::string_view value, std::string_view text, const std::set<std::string, std::less<>>& anchors) {
   constexpr std::size_t kUnmistakableMin = 6;  // characters
-  if (value.empty() || text.find(value) == std::string_view::npos) return std::nullopt;
+  if (value.empty() || !text.contains(value)) return std::nullopt;
   bool is_first = true, is_anchored = false, is_in_list = false;
   for (LineWords words(text); words.next();) {
     const std::string_view gap = words.gap();
     if (gap.ends_with('$') || gap.ends_with('*')) continue;  // a length in the protocol of Redis
     if (gap.find_first_of("]}()") != std::string_view::npos || gap.ends_with('-')) is_anchored = false;
-    is_in_list = is_anchored && (is_in_list || gap.find('[') != std::string_view::npos);
-    const bool is_whole = (is_first || gap.ends_with("\r\n\r\n")) && gap.find(':') == std::string_view::npos &&
-                          words.rest().find_first_not_of("\r\n") == std::string_view::npos;
+    is_in_list = is_anchored && (is_in_list || gap.contains('['));
+    const bool is_whole =
+        (is_first || gap.ends_with("\r\n\r\n")) && !gap.contains(':') && words.rest().find_first_not_of("\r\n") == std::string_view::npos;
     if (words.word() == value && (is_anchored || is_whole || value.size() >= kUnmistakableMin)) return words.begin();
     is_first = false;
     is_in_list = is_in_list && words.is_integer();
@@ -156,7 +156,7 @@ FollowedValues follow_values(const History& history, const Counterexample& count
     std::map<std::pair<std::uint32_t, std::uint64_t>, std::size_t> marked_lines;  // by node and pattern
     for (const Trace::Note& note : trace.notes) {
       const std::string& text = trace.texts[note.text];
-      if (trace.texts[note.what] != "logged" || text.find(value) == std::string::npos) continue;
+      if (trace.texts[note.what] != "logged" || !text.contains(value)) continue;
       std::size_t& marked = marked_lines[{note.node, pattern_hash(text)}];
       if (marked < kAlikeLinesMax && look_at(text, note.at, note.line)) ++marked;
     }

@@ -237,8 +237,8 @@ class StoryTeller {
     for (const Trace::Note& note : trace_.notes) {
       const bool is_between = messages > 0 && note.line > lines.front() && note.line < lines[messages - 1];
       const bool is_theirs =
-          is(note, "logged") && (note.node == read.node ||
-                                 (note.node == update.node && trace_.texts[note.text].find(trace_.nodes[read.node]) != std::string::npos));
+          is(note, "logged") &&
+          (note.node == read.node || (note.node == update.node && trace_.texts[note.text].contains(trace_.nodes[read.node])));
       if (is_between && is_theirs && lines.size() < messages + kLinesMax && seen.insert(masked_line(trace_.texts[note.text])).second)
         lines.push_back(note.line);
     }

@@ -103,7 +103,7 @@ class DebugCommand final : public Command {
     if (fs::exists(stop_.files, unknown) && !(fs::is_directory(stop_.files, unknown) && fs::is_empty(stop_.files, unknown)))
       throw UsageError("--files " + stop_.files + " is not an empty directory; pass a new or empty directory");
     if (fs::exists(stop_.core, unknown)) throw UsageError("--core " + stop_.core + " already exists; pass a new file name");
-    if (stop_.core.find('\n') != std::string::npos) throw UsageError("--core contains a line break, which gdb does not accept");
+    if (stop_.core.contains('\n')) throw UsageError("--core contains a line break, which gdb does not accept");
     for (std::string* path : {&stop_.files, &stop_.core}) {
       if (!path->empty()) *path = fs::absolute(*path).string();
     }
@@ -165,7 +165,7 @@ class DebugCommand final : public Command {
       if (step.at < stop_.at && step.kind == Kind::healing) std::erase(faults, step.said);
     }
     if (!faults.empty()) console.err << "Active faults: " << joined(faults, "; ") << ".\n";
-    const bool names_host = stop_.command.find("host") != std::string::npos || stop_.command.find("address") != std::string::npos;
+    const bool names_host = stop_.command.contains("host") || stop_.command.contains("address");
     if (!replayed.scenario.roles.empty() && !stop_.command.empty() && !names_host)
       console.err << "The command runs on a separate host, like a client, so it must connect to {host} instead of localhost.\n";
     console.err << "At " << time_text(stop_.at) << " of " << kept.name() << ", on " << replayed.nodes[stop_.node] << ":" << std::endl;

@@ -61,7 +61,7 @@ std::vector<Recipe> shipped_recipes() {
 
 /// A plain word names one of Clio's recipes. If a copy of that name is here too, either may be meant.
 Recipe recipe_named(const std::string& name) {
-  if (name.find('/') != std::string::npos || name == "." || name == "..") return usable(gate::read_recipe(name));
+  if (name.contains('/') || name == "." || name == "..") return usable(gate::read_recipe(name));
   std::error_code unknown;
   const bool is_here = fs::exists(fs::path(name) / Recipe::kFile, unknown);
   std::vector<std::string> names;
@@ -275,7 +275,7 @@ class RecipeCommand final : public Command {
     if (only_ == side.name) command.remove("--only");
     rerun_ = session.rerun(command_for_other_seeds(command));
     rerun_.has_only = only_.has_value();
-    rerun_.is_editable = name_.find('/') != std::string::npos || name_ == ".";
+    rerun_.is_editable = name_.contains('/') || name_ == ".";
     return result;
   } catch (const gate::UnwritableEvidence& unwritable) {
     throw UsageError(std::string(unwritable.what()) + "; pass another directory with --out");

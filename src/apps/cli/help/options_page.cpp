@@ -19,7 +19,7 @@ std::string description_in_markdown(std::string_view text) {
       cell.append("[").append(page).append("](").append(page).append(")");
       i = ending + kEnding.size() - 1;
     } else {
-      if (std::string_view("|*_[").find(text[i]) != std::string_view::npos) cell += '\\';
+      if (std::string_view("|*_[").contains(text[i])) cell += '\\';
       cell += text[i] == '<' ? "&lt;" : std::string(1, text[i]);
     }
   }

@@ -31,7 +31,7 @@ std::string hint_for_faults(std::string_view list) {
 
 std::vector<std::string_view> words_of_type(std::string_view type) {
   std::vector<std::string_view> words;
-  for (std::size_t begin = 0; type.find('|') != std::string_view::npos && begin <= type.size();) {
+  for (std::size_t begin = 0; type.contains('|') && begin <= type.size();) {
     const std::size_t end = std::min(type.find('|', begin), type.size());
     words.push_back(type.substr(begin, end - begin));
     begin = end + 1;

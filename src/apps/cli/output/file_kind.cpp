@@ -62,8 +62,7 @@ std::string_view first_tag(std::string_view text) {
 }
 
 bool is_tag(std::string_view text, std::string_view tag) {
-  return begins_with(text, tag) &&
-         (text.size() == tag.size() || std::string_view(" \t\r\n>/").find(text[tag.size()]) != std::string_view::npos);
+  return begins_with(text, tag) && (text.size() == tag.size() || std::string_view(" \t\r\n>/").contains(text[tag.size()]));
 }
 
 bool is_graph(std::string_view text) {
@@ -74,7 +73,7 @@ bool is_graph(std::string_view text) {
     if (!begins_with(text, word)) continue;
     const std::string_view rest = text.substr(word.size());
     const std::size_t brace = rest.find('{');
-    return brace != std::string_view::npos && rest.substr(0, brace).find('\n') == std::string_view::npos &&
+    return brace != std::string_view::npos && !rest.substr(0, brace).contains('\n') &&
            (brace == 0 || rest.front() == ' ' || rest.front() == '"');
   }
   return false;
@@ -129,7 +128,7 @@ std::string beginning_of(const std::string& path) {
 }
 
 bool is_derived(Derived kind, std::string_view path, std::string_view beginning) {
-  const auto has = [&](std::string_view part) { return beginning.find(part) != std::string_view::npos; };
+  const auto has = [&](std::string_view part) { return beginning.contains(part); };
   switch (kind) {
     case Derived::page: return is_tag(first_tag(beginning), "<!doctype html") || is_tag(first_tag(beginning), "<html");
     case Derived::graph: return is_graph(beginning);
@@ -137,10 +136,9 @@ bool is_derived(Derived kind, std::string_view path, std::string_view beginning)
     case Derived::certificate: return beginning.starts_with("clio-certificate ");
     case Derived::svg: return is_tag(first_tag(beginning), "<svg");
     case Derived::tikz: return is_tikz(beginning);
-    case Derived::charts:
-      return beginning == "[]\n" || (beginning.starts_with("[{\"id\":\"") && beginning.find("\"series\":[") != std::string_view::npos);
+    case Derived::charts: return beginning == "[]\n" || (beginning.starts_with("[{\"id\":\"") && beginning.contains("\"series\":["));
     case Derived::drawing: return is_drawing(path, beginning);
-    case Derived::trace: return beginning.starts_with("{\"at\":") && beginning.find("\"event\":") != std::string_view::npos;
+    case Derived::trace: return beginning.starts_with("{\"at\":") && beginning.contains("\"event\":");
     case Derived::verdicts: return beginning.starts_with(R"({"schema":1,"history":)");
     case Derived::anomalies: return AnomalyRows::has_written(beginning);
     case Derived::recorded:  // a scenario has its own description
@@ -165,7 +163,7 @@ std::string what_it_holds(std::string_view path, std::string_view beginning) {
     if (kind != Derived::drawing && is_derived(kind, path, beginning)) return std::string(names_of(kind).title);
   }
   if (const Format* format = recognise(path, beginning)) return "a history (" + std::string(format->id) + ")";
-  return beginning.find('\0') == std::string_view::npos ? "text" : "binary data";
+  return !beginning.contains('\0') ? "text" : "binary data";
 }
 
 }  // namespace clio

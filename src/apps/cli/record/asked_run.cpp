@@ -34,7 +34,7 @@ std::optional<std::string> server_placeholder_in(const std::string& command) {
     if (at != std::string::npos && spaced[at - 1] != '$') return list;
   }
   for (std::string word : {"{id}", "{nodes}", "{folder}", "{port}", "{peer_port}"}) {
-    if (spaced.find(" " + word + " ") != std::string::npos) return word;
+    if (spaced.contains(" " + word + " ")) return word;
   }
   return std::nullopt;
 }

@@ -263,8 +263,7 @@ class TryCommand final : public Command {
     const std::string commands = servers.server + " " + servers.first_server;
     if (const auto sums = Regex(R"(\{id *\+ *([0-9]+)\})").matches_in(commands); !sums.empty())
       throw UsageError(sums[0][0] + " is not a placeholder; write {id}, and pass --first-id " + sums[0][1]);
-    if (!servers.server.empty() && commands.find("{folder}") == std::string::npos && commands.find("../") == std::string::npos)
-      servers.start.own_directory = true;
+    if (!servers.server.empty() && !commands.contains("{folder}") && !commands.contains("../")) servers.start.own_directory = true;
     if (!gate_.liveness.empty() && std::isdigit(static_cast<unsigned char>(gate_.liveness.back())) != 0)
       throw UsageError("--liveness needs a unit, such as " + gate_.liveness + "s");
     if (gate_.seeds < 1) throw UsageError("--seeds is " + std::to_string(gate_.seeds) + "; expected at least 1");

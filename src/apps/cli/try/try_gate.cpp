@@ -31,7 +31,7 @@ std::string gate_text(const TriedGate& gate, const api::Api& api) {
   if (!gate.liveness.empty()) subject["settings"]["liveness"] = gate.liveness;
   subject["settings"]["warm-up"] = std::to_string(gate.warm_up.count()) + "s";
   if (gate.operations) subject["settings"]["ops"] = *gate.operations;
-  const bool has_swarm = gate.faults.find("swarm") != std::string::npos;
+  const bool has_swarm = gate.faults.contains("swarm");
   if (gate.operations && has_swarm) subject["settings"]["on-demand"] = "yes";  // otherwise `ops` would keep requests from following rounds
   // This omits most calibration runs. Both values are safe for any store.
   if (gate.operations && has_swarm) subject["calibration"] = "slowest=10ms,empty=no";

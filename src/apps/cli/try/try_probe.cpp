@@ -42,7 +42,7 @@ std::string probe_arguments(const TestDescription& test, const api::Hints& hints
 
 /// Some servers wait for CRLF, and others take CR for a part of the key.
 std::vector<api::Api> with_each_line_ending(const api::Api& api) {
-  if (api.protocol != api::Protocol::lines || (api.write + api.read).find("\\n") != std::string::npos) return {api};
+  if (api.protocol != api::Protocol::lines || (api.write + api.read).contains("\\n")) return {api};
   api::Api with_crlf = api;
   for (std::string* text : {&with_crlf.write, &with_crlf.read, &with_crlf.cas}) *text += text->empty() ? "" : "\\r\\n";
   return {api, with_crlf};

@@ -289,7 +289,7 @@ std::string FileSystem::changed_outside() const {
 
 std::string FileSystem::file_written_outside(HostId host) const {
   for (const auto& [path, writer] : written_outside_) {
-    const bool is_of_runtime = path.find("/hsperfdata_") != std::string::npos || path.find("/__pycache__/") != std::string::npos;
+    const bool is_of_runtime = path.contains("/hsperfdata_") || path.contains("/__pycache__/");
     FileStatus status{};
     if (writer == host && !is_of_runtime && ::stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0)
       return path;

@@ -62,9 +62,7 @@ std::string resolved_path(const std::string& path) {
   return resolved;
 }
 
-bool is_python_library(std::string_view path) {
-  return path.find("lib/python3") != std::string_view::npos || path.find("/site-packages/") != std::string_view::npos;
-}
+bool is_python_library(std::string_view path) { return path.contains("lib/python3") || path.contains("/site-packages/"); }
 
 Paths::Paths(const std::string& data_folder) : data_(canonical_folder(data_folder, "the data directory " + data_folder)) {
   std::filesystem::path folder = canonical_folder(".", "the working directory");

@@ -36,8 +36,7 @@ std::string usual_system_path(const Call& call, const std::string& given) {
 
 /// Python checks its cache by a source's time and size. The user's sources have a fixed time here, so a stale cache would pass the check.
 bool is_users_bytecode(const Place& place) {
-  return place.path.find("__pycache__") != std::string::npos && !is_python_library(place.path) &&
-         (place.rewritten || !place.path.starts_with('/'));
+  return place.path.contains("__pycache__") && !is_python_library(place.path) && (place.rewritten || !place.path.starts_with('/'));
 }
 
 /// A folder that really lies in /dev/shm is left alone, since it may hold the user's programs or data.

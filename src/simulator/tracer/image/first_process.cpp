@@ -74,7 +74,7 @@ Credentials credentials_for(const Account& user, const std::string& group_name, 
 
 /// Returns the path of the first executable file in the search path that has this name.
 std::string program_named(const std::string& name, const std::string& search_path, const Executable::Resolver& resolve) {
-  if (name.find('/') != std::string::npos) return name;
+  if (name.contains('/')) return name;
   for (const std::string& folder : fields_of(search_path, ':')) {
     std::string path = (folder.empty() ? "." : folder) + "/" + name;
     try {

@@ -14,9 +14,7 @@ namespace clio::tracer {
 namespace {
 
 /// Loggers check whether their file exists. No read follows if it does not, so only the name tells them from stores.
-bool is_in_log_folder(const std::string& seen) {
-  return seen.find("/log/") != std::string::npos || seen.find("/logs/") != std::string::npos;
-}
+bool is_in_log_folder(const std::string& seen) { return seen.contains("/log/") || seen.contains("/logs/"); }
 
 [[noreturn]] void reject_exchange(const std::string& reader, const std::string& writer, const std::string& seen) {
   throw WrongSetup(reader + " reads " + seen + ", which " + writer +

@@ -65,7 +65,7 @@ bool is_asked_for(const Interface& interface, std::string_view request) {
   const int index = from_raw_bytes<ifinfomsg>(request).ifi_index;
   if (index > 0) return index == interface.index;
   const std::string named = route_attribute(IFLA_IFNAME, terminated_name(interface));
-  return request.find(named.substr(0, RTA_LENGTH(interface.name.size() + 1))) != std::string_view::npos;
+  return request.contains(named.substr(0, RTA_LENGTH(interface.name.size() + 1)));
 }
 
 class RouteSocket final : public Socket {

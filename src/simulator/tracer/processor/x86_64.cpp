@@ -111,7 +111,7 @@ std::uint64_t operand_address(const Code& code, const user_regs_struct& register
   constexpr std::size_t kPrefixesMax = 4;
   std::size_t at = 0;
   std::uint64_t address = 0;
-  for (; at < kPrefixesMax && kPrefixes.find(static_cast<char>(code[at])) != std::string_view::npos; ++at)
+  for (; at < kPrefixesMax && kPrefixes.contains(static_cast<char>(code[at])); ++at)
     address = code[at] == 0x64 ? registers.fs_base : code[at] == 0x65 ? registers.gs_base : address;
   unsigned extension = (code[at] & 0xf0) == 0x40 ? code[at++] : 0;               // REX
   if (code[at] == 0xc4 || code[at] == 0x62) extension = ~code[at + 1] >> 5 & 7;  // VEX and EVEX

@@ -49,7 +49,7 @@ void SavedProcess::read_mappings(const SavedFiles& files) {
     if (head.empty()) head = line;
     if (line.starts_with("Anonymous:")) has_own_pages = !line.ends_with(" 0 kB");
     if (!line.starts_with("VmFlags:")) continue;
-    const auto has = [&](const char* flag) { return line.find(flag) != std::string::npos; };
+    const auto has = [&](const char* flag) { return line.contains(flag); };
     const Mapping one = mapping_in(std::exchange(head, {}));
     if (has(" dc")) marked_.push_back({one.begin, one.end - one.begin, MADV_DONTFORK, MADV_DOFORK});
     if (has(" wf")) marked_.push_back({one.begin, one.end - one.begin, MADV_WIPEONFORK, MADV_KEEPONFORK});

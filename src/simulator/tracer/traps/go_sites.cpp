@@ -49,9 +49,8 @@ bool is_go_library(std::string_view function) {
       " hash html image index internal io iter log maps math mime net os path plugin reflect regexp runtime slices sort strconv strings"
       " sync syscall text time type unicode unique vendor weak ";
   const std::size_t end = function.find_first_of("./:");
-  const bool has_domain = function.starts_with("go.") && function.find('/') != std::string_view::npos;  // go.etcd.io
-  return end == std::string_view::npos ||
-         (!has_domain && kPackages.find(" " + std::string(function.substr(0, end)) + " ") != std::string_view::npos);
+  const bool has_domain = function.starts_with("go.") && function.contains('/');  // go.etcd.io
+  return end == std::string_view::npos || (!has_domain && kPackages.contains(" " + std::string(function.substr(0, end)) + " "));
 }
 
 bool is_go_lock(std::string_view function) {
@@ -100,7 +99,7 @@ class GoProgram {
       if (!path.ends_with(".go") || path.ends_with(".pb.go")) continue;  // assembly may hold data
       // Code that is inlined from these packages keeps the line of its caller.
       const bool is_mutex = path.ends_with("sync/mutex.go");
-      if (!is_mutex && !path.ends_with("sync/rwmutex.go") && path.find("sync/atomic/") == std::string_view::npos) {
+      if (!is_mutex && !path.ends_with("sync/rwmutex.go") && !path.contains("sync/atomic/")) {
         const std::string_view name = path.substr(path.rfind('/') + 1);
         if (line.file == nullptr || *line.file != name) line.file = &*sites.go_files.emplace(name).first;
         line.number = static_cast<int>(row.value);

@@ -112,7 +112,7 @@ FoundSites find_sites(const std::string& path) try {
   const ProgramFile program(path);
   const ProgramFile::Section code = program.section(".text");
   FoundSites sites{{path.substr(path.rfind('/') + 1)}, code.offset - code.address};
-  const bool is_node_js = sites.file == "node" && program.section(".dynstr").bytes.find("napi_") != std::string_view::npos;
+  const bool is_node_js = sites.file == "node" && program.section(".dynstr").bytes.contains("napi_");
   if (code.bytes.empty() || is_node_js) return sites;
   program.section(".go.buildinfo").bytes.empty() ? add_native_sites(program, sites) : add_go_sites(program, sites);
   put_in_order(sites.locks, code);

@@ -28,7 +28,7 @@ bool has_all_of(const std::vector<std::string>& all, const std::vector<std::stri
 
 /// A pattern as the gate prints it spells one whole line, so the other can be tried on that.
 bool covers_log(const std::string& wide, const std::string& narrow) {
-  if (!narrow.starts_with('/')) return !wide.starts_with('/') && narrow.find(wide) != std::string::npos;
+  if (!narrow.starts_with('/')) return !wide.starts_with('/') && narrow.contains(wide);
   if (!narrow.starts_with("/^") || !narrow.ends_with("$/") || wrong_pattern(wide)) return false;
   const std::string line = narrow.substr(2, narrow.size() - 4);
   return plain_pattern(line) == line && LinePatterns::of({wide})->match(line).has_value();

@@ -40,7 +40,7 @@ bool asks_fewer_models(const std::string& before, const std::string& now) {
 }
 
 bool claims_less(const std::string& before, const std::string& now) {
-  if (before.find('$') != std::string::npos) return false;
+  if (before.contains('$')) return false;
   const std::vector<const Model*> are = maelstrom::claimed_models(split_at_commas(now));
   return std::ranges::any_of(maelstrom::claimed_models(split_at_commas(before)), [&](const Model* was) {
     return std::ranges::none_of(are, [&](const Model* is) { return implies(*is, *was); });

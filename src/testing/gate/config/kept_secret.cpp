@@ -126,7 +126,7 @@ std::optional<std::string> name_with_secret(std::string_view configuration) {
 }
 
 std::string configuration_with_secrets(const std::string& saved, const std::string& source) {
-  if (saved.find(Secrets::kHidden) == std::string::npos) return saved;
+  if (!saved.contains(Secrets::kHidden)) return saved;
   const Result<std::string, std::string> text = configuration_text(source);
   if (!text) return saved;
   const std::string hidden = configuration_without_secrets(*text);

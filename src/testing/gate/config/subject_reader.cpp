@@ -73,7 +73,7 @@ class SubjectReader {
     if (!maelstrom.empty())
       return {.what = MaelstromProgram{maelstrom}, .runtime = runtime().value_or(RuntimeKind::sim), .reading = {.format = "maelstrom"}};
     if (!command.empty()) {
-      if (command.find("{out}") == std::string::npos)
+      if (!command.contains("{out}"))
         expected(subject_.path("command"), Secrets(command).command(), "a command that writes its history to {out}");
       return {.what = HistoryCommand{command}, .runtime = RuntimeKind::tcp};
     }

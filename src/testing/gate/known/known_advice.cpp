@@ -59,8 +59,7 @@ std::vector<ProposedEntry> candidates_for(const Symptom& symptom) {
   }
   std::vector<std::string> logs, names, places;
   if (finding.ending || !masked.empty()) logs = {whole(plain_pattern(masked)), whole(plain_pattern(masked_quotes(masked)))};
-  if (!finding.code.empty() && line != finding.code && line.find(finding.code) != std::string::npos)
-    logs.push_back("/" + plain_pattern(finding.code) + "/");
+  if (!finding.code.empty() && line != finding.code && line.contains(finding.code)) logs.push_back("/" + plain_pattern(finding.code) + "/");
   if (logs.empty()) logs.push_back("/" + plain_pattern(masked_line(line)) + "/");
   for (const run::Frame& frame : finding.frames) {
     names.push_back(frame.function.empty() ? frame.file() : frame.function);
@@ -68,8 +67,7 @@ std::vector<ProposedEntry> candidates_for(const Symptom& symptom) {
   }
   // In a stripped program, only the offsets tell one segmentation fault from the next.
   const auto own = std::ranges::find_if(finding.frames, [](const run::Frame& frame) { return !frame.place.starts_with("libc.so"); });
-  const bool needs_offsets =
-      is_name_of_signal(finding.crash_report_line) && own != finding.frames.end() && own->place.find("+0x") != std::string::npos;
+  const bool needs_offsets = is_name_of_signal(finding.crash_report_line) && own != finding.frames.end() && own->place.contains("+0x");
   std::vector<ProposedEntry> all;
   for (const std::string& log : needs_offsets ? std::vector<std::string>() : logs)
     all.push_back({.entry = {.log = log, .as = {symptom.kind}, .stack = names}, .note = note_on_breadth(finding)});

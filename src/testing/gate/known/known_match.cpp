@@ -36,7 +36,7 @@ bool meets_log(const std::string& log, const run::Finding& finding, const std::f
   std::vector<std::string> texts{finding.line, one_line};
   if (finding.grade == Grade::not_available) texts.push_back(finding.what);
   if (!finding.step.empty() && log == pattern_of_step(finding.step)) return true;
-  const bool has_masks = log.find('#') != std::string::npos;
+  const bool has_masks = log.contains('#');
   if (has_masks) {
     texts.push_back(masked_line(one_line.empty() && !finding.ending ? logged_line(finding) : one_line));
     texts.push_back(masked_quotes(texts.back()));

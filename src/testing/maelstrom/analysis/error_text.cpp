@@ -18,7 +18,7 @@ std::pair<std::string, std::string> error_parts(const Evidence& evidence, const 
   if (!operation.answered.absent()) rest = evidence.events().text.substr(operation.answered.begin + operation.answered.size);
   rest = rest.substr(0, rest.find('\n'));
   const std::size_t at = std::min(rest.find(" :error "), rest.size());
-  if (rest.substr(0, at).find(":malformed-rpc-response") != std::string_view::npos) return {"a malformed reply", ""};
+  if (rest.substr(0, at).contains(":malformed-rpc-response")) return {"a malformed reply", ""};
   rest.remove_prefix(at);
   if (rest.starts_with(kTimeout)) return {"a timeout", ""};
   if (!rest.starts_with(kOfNode)) return {"an error", ""};

@@ -126,7 +126,7 @@ std::string float_edn(std::uint64_t dividend, std::uint64_t divisor) {
   const std::chars_format format = plain ? std::chars_format::fixed : std::chars_format::scientific;
   const std::string text(buffer.data(), std::to_chars(buffer.data(), buffer.data() + buffer.size(), quotient, format).ptr);
   std::string digits = text.substr(0, text.find('e'));
-  if (digits.find('.') == std::string::npos) digits += ".0";
+  if (!digits.contains('.')) digits += ".0";
   return plain ? digits : digits + "E" + std::to_string(std::stoi(text.substr(text.find('e') + 1)));
 }
 
