@@ -28,7 +28,7 @@ constexpr std::string_view kValueMember = "value", kResultMember = "result";
 constexpr std::size_t kReplayedMax = 1000;  // operations that are run to find out what one of them returns
 
 std::optional<Value> take_member(Value::Members& members, std::string_view name) {
-  const auto found = std::find_if(members.begin(), members.end(), [&](const auto& member) { return member.first == name; });
+  const auto found = std::ranges::find_if(members, [&](const auto& member) { return member.first == name; });
   if (found == members.end()) return std::nullopt;
   Value value = std::move(found->second);
   members.erase(found);
@@ -58,7 +58,7 @@ class ValueSorter {
     const names::Names names(options);
     const auto maps = [&](names::Field clio, std::string_view word) {
       const std::vector<std::string>& words = names.columns_of(clio);
-      return std::find(words.begin(), words.end(), word) != words.end();
+      return std::ranges::contains(words, word);
     };
     all_are_answers_ = maps(names::Field::result, field.name);
     repeats_are_none_ = maps(names::Field::ignore, kResultMember);
@@ -111,7 +111,7 @@ class ValueSorter {
     Trials::States states;
     const auto returns = [&](const Operation& by, const Call& one, const Value* late) {
       const Trial trial = trials_.next(states, one.operation, arguments_of(one, late), builder_.process_name(by.process));
-      return one.operation == call.operation && std::any_of(trial.answers.begin(), trial.answers.end(), std::not_fn(&Value::is_null));
+      return one.operation == call.operation && std::ranges::any_of(trial.answers, std::not_fn(&Value::is_null));
     };
     for (std::size_t i = 0; i < std::min(rows_.size(), kReplayedMax); ++i) {
       Call& one = calls_[i];
@@ -187,7 +187,7 @@ class ValueSorter {
       if (blank_of(row, call) == Blank::unclear) ask(row, call, "nil", "which may mean either a null result or a missing result");
     } else if (fits_script) {
       const std::vector<Value> right = trial_of(row, call).answers;
-      if (std::find(right.begin(), right.end(), *value) != right.end())
+      if (std::ranges::contains(right, *value))
         ask(row, call, "the value of its invocation (here " + shown(*value) + ")",
             "which may be either a copy of the argument or a real result of the object " + options_.object->name());
     }
@@ -229,7 +229,7 @@ std::optional<Value> merge_events(Call& call) {
 }  // namespace
 
 Value* member_of(Value::Members& members, std::string_view name) {
-  const auto found = std::find_if(members.begin(), members.end(), [&](const auto& member) { return member.first == name; });
+  const auto found = std::ranges::find_if(members, [&](const auto& member) { return member.first == name; });
   return found == members.end() ? nullptr : &found->second;
 }
 
@@ -248,7 +248,7 @@ std::vector<InputError> fill_rows(std::span<Operation> rows, std::span<Call> cal
   std::string skippable;  // the first unknown operation
   const auto full = [&] { return options.errors_max != 0 && errors.size() >= options.errors_max; };
   for (std::size_t i = 0; i < rows.size() && !known.empty() && !full(); ++i) {
-    if (!std::binary_search(known.begin(), known.end(), calls[i].operation))
+    if (!std::ranges::binary_search(known, calls[i].operation))
       errors.push_back({rows[i].line, unknown_operation(*options.object, calls[i].operation)});
     if (errors.size() == 1 && skippable.empty()) skippable = calls[i].operation;
   }

@@ -16,10 +16,10 @@ Blank Trials::blank_of(const std::string& operation, const Value::Members& argum
   if (!added) return known->second;
   const std::optional<Kind> kind = names::Names({}).operation(operation);
   const std::vector<Value> answers = of(operation, arguments, process).answers;
-  const auto answers_with = [&](const Value& value) { return std::find(answers.begin(), answers.end(), value) != answers.end(); };
+  const auto answers_with = [&](const Value& value) { return std::ranges::contains(answers, value); };
   // A run cannot show that an operation returns nothing in every state, so that also needs a proof. Without one, nil counts as the
   // answer null, which gives the same verdict if the operation really returns nothing.
-  const bool silent = std::all_of(answers.begin(), answers.end(), [](const Value& answer) { return answer.is_null(); });
+  const bool silent = std::ranges::all_of(answers, [](const Value& answer) { return answer.is_null(); });
   if (silent && !lua::may_return_value(object_.source(), operation)) return Blank::nothing;
   const bool reads = object_.only_reads(operation) || kind == Kind::read || kind == Kind::dequeue || kind == Kind::pop;
   if (reads || answers_with(Value())) return known->second = Blank::null;

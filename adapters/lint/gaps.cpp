@@ -210,8 +210,7 @@ Gaps gaps_of(const History& history, std::span<const Model* const> models) {
   Gaps gaps{.operations = history.size()};
   for (const Need* need : needs::kAll) {
     const auto concerns = [need](const Model* model) { return need->concerns(*model); };
-    if ((need->concerns == nullptr || std::any_of(models.begin(), models.end(), concerns)) && !finder.meets(*need))
-      gaps.codes.emplace(need->code);
+    if ((need->concerns == nullptr || std::ranges::any_of(models, concerns)) && !finder.meets(*need)) gaps.codes.emplace(need->code);
   }
   return gaps;
 }

@@ -100,7 +100,7 @@ class FailedPuts {
     for (std::size_t i = 0; i < history.size(); ++i) {
       if (history.status(id_at<OpId>(i)) == Status::fail && puts_in(history.kind(id_at<OpId>(i)))) failed.push_back(id_at<OpId>(i));
     }
-    if (history.timed()) std::stable_sort(failed.begin(), failed.end(), [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
+    if (history.timed()) std::ranges::stable_sort(failed, [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
     for (const OpId op : failed) first_.add({history.key(op), history.value(op)}, op);
   }
   [[nodiscard]] bool empty() const { return first_.empty(); }

@@ -72,7 +72,7 @@ std::optional<FallingToken> first_fall(const History& locks, const LockTokens& t
     for (const Step step : {Step::compare, Step::remember})
       steps.emplace_back(locks.timed() ? locks.response(op) : static_cast<Time>(index(op)), step, op);
   }
-  std::sort(steps.begin(), steps.end());
+  std::ranges::sort(steps);
   std::map<KeyId, OpId> highest;
   for (const auto& [time, step, op] : steps) {
     const auto known = highest.find(locks.key(op));

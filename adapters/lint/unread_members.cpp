@@ -33,9 +33,7 @@ bool lacks_an_argument(std::string_view source, const std::vector<RequestMember>
     const std::string_view rest = source.substr(at + kOfRequest.size());
     const std::string_view name = rest.substr(0, rest.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"));
     const auto has_name = [&](const RequestMember& member) { return member.name == name; };
-    if (name != "process" && name != "key" && std::none_of(members.begin(), members.end(), has_name) &&
-        lua::reads_member_of_op(source, name))
-      return true;
+    if (name != "process" && name != "key" && std::ranges::none_of(members, has_name) && lua::reads_member_of_op(source, name)) return true;
   }
   return false;
 }
@@ -51,13 +49,13 @@ std::optional<UnreadMember> unread_member_of(const History& history) {
     const OpId op = id_at<OpId>(i);
     if (history.status(op) == Status::fail) continue;
     history.values().entry(history.expected(op)).each_member([&](const std::string& name, const Value& value) {
-      auto known = std::find_if(members.begin(), members.end(), [&](const RequestMember& member) { return member.name == name; });
+      auto known = std::ranges::find_if(members, [&](const RequestMember& member) { return member.name == name; });
       if (value.is_null() || (known == members.end() && members.size() == kNamesMax)) return;
       if (known == members.end()) known = members.insert(known, {name, is_unread(*script, name), op});
       if (known->is_unread) ++known->operations[operation_name(history, op)];
     });
   }
-  if (std::none_of(members.begin(), members.end(), [](const RequestMember& member) { return member.is_unread; })) return std::nullopt;
+  if (std::ranges::none_of(members, [](const RequestMember& member) { return member.is_unread; })) return std::nullopt;
   const bool lacks_one = lacks_an_argument(script->source(), members);
   std::erase_if(members, [](const RequestMember& member) { return !member.is_unread; });
 
@@ -65,12 +63,11 @@ std::optional<UnreadMember> unread_member_of(const History& history) {
   for (std::size_t i = 0; i < history.size(); ++i) {
     if (history.status(id_at<OpId>(i)) != Status::fail) ++all[operation_name(history, id_at<OpId>(i))];
   }
-  const RequestMember& rarest = *std::min_element(
-      members.begin(), members.end(), [](const auto& one, const auto& other) { return one.operations.size() < other.operations.size(); });
+  const RequestMember& rarest = *std::ranges::min_element(
+      members, [](const auto& one, const auto& other) { return one.operations.size() < other.operations.size(); });
   // A remark may stand beside any update.
   const auto is_typical = [&](const auto& kind) { return script->only_reads(kind.first) || kind.second == all[kind.first]; };
-  const bool is_like_argument =
-      rarest.operations.size() < all.size() && std::any_of(rarest.operations.begin(), rarest.operations.end(), is_typical);
+  const bool is_like_argument = rarest.operations.size() < all.size() && std::ranges::any_of(rarest.operations, is_typical);
   return UnreadMember{.text = "the script of the object " + script->name() + " never reads the field " +
                               shortened(Value(rarest.name)).to_json() + " of the operation '" +
                               std::string(operation_name(history, rarest.first)) + "'",

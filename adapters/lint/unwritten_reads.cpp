@@ -136,7 +136,7 @@ class Detective {
     // In a diagram a read may stand left of its write by accident. Only a 0 suggests an initial value.
     if (is_typed(history_)) std::erase_if(early, [&](OpId op) { return observed(op) != Value(0); });
     std::vector<OpId> with_early = first;
-    std::copy_if(early.begin(), early.end(), std::back_inserter(with_early), [&](OpId op) { return !overwritten_before(op); });
+    std::ranges::copy_if(early, std::back_inserter(with_early), [&](OpId op) { return !overwritten_before(op); });
     const bool after_write = with_early.size() < first.size() + early.size();
     for (std::vector<OpId>* reads : {&first, &with_early})
       std::erase_if(*reads, [&](OpId op) { return observed(op).is_null(); });  // finding nothing is no data from elsewhere
@@ -144,17 +144,17 @@ class Detective {
     if (!after_write || (agree(with_early) && !some_key_was_empty())) first = std::move(with_early);
     if (first.empty() && !started_by_clio(history_) && history_.header().initial.is_null() && !some_key_was_empty()) {
       for (const std::vector<OpId>* reads : {&unwritten, &early}) {  // a 0 suggests the initial value even after a write
-        std::copy_if(reads->begin(), reads->end(), std::back_inserter(first),
-                     [&](OpId op) { return observed(op) == Value(0) && !held(history_.key(op), Value("0")); });
+        std::ranges::copy_if(*reads, std::back_inserter(first),
+                             [&](OpId op) { return observed(op) == Value(0) && !held(history_.key(op), Value("0")); });
       }
       if (!early.empty() && !agree(early)) first.clear();
     }
-    std::sort(first.begin(), first.end());
+    std::ranges::sort(first);
     found_.too_early = std::move(early);
     const bool alike = agree(first) && !some_key_was_empty();
     for (const OpId op : unwritten) {
       if (is_slip_of_capitals(op) || has_look_alike(op, observed(op))) continue;
-      if (!alike || !std::binary_search(first.begin(), first.end(), op)) look_elsewhere(op, observed(op));
+      if (!alike || !std::ranges::binary_search(first, op)) look_elsewhere(op, observed(op));
     }
     report_confusions();
     report_first_reads(first, alike);
@@ -180,7 +180,7 @@ class Detective {
     const auto writers = base_.writers(cell);
     if (writers.size() == 1) return true;  // it was asked already
     if (!history_.timed() || history_.transactional())
-      return std::all_of(writers.begin(), writers.end(), [&](OpId write) { return write != read && comes_later(write, read); });
+      return std::ranges::all_of(writers, [&](OpId write) { return write != read && comes_later(write, read); });
     const auto [begun, fresh] = begun_.try_emplace(static_cast<std::uint32_t>(index(cell)), kNever);
     for (std::size_t i = 0; fresh && i < writers.size(); ++i) begun->second = std::min(begun->second, history_.call(writers[i]));
     return base_.settled(read) < begun->second;
@@ -248,7 +248,7 @@ class Detective {
   /// Whether a read of the same key had found it empty.
   [[nodiscard]] bool seen_empty_before(OpId later) const {
     const std::span<const OpId> on_key = base_.on_key(history_.key(later));
-    return std::any_of(on_key.begin(), on_key.end(), [&](OpId op) {
+    return std::ranges::any_of(on_key, [&](OpId op) {
       if (history_.kind(op) != Kind::read || history_.status(op) != Status::ok || !in_real_time_order(history_, op, later)) return false;
       Value small;
       const Value::Array* const elements = history_.values().at(history_.value(op), small).as_array();
@@ -396,7 +396,7 @@ class Detective {
     }
   }
   [[nodiscard]] bool agree(const std::vector<OpId>& reads) const {
-    return std::all_of(reads.begin(), reads.end(), [&](OpId op) { return observed(op) == observed(reads.front()); });
+    return std::ranges::all_of(reads, [&](OpId op) { return observed(op) == observed(reads.front()); });
   }
   void report_first_reads(const std::vector<OpId>& first, bool alike) {
     if (first.empty() || (!alike && started_by_clio(history_))) return;

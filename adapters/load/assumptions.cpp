@@ -39,7 +39,7 @@ History with_later_commits(const History& history) {
 /// False if a script gets results or fields from a log that the built-in object interprets or ignores.
 bool have_same_calls(const History& one, const History& other) {
   const auto operations = all_operations(one);
-  return one.size() == other.size() && std::all_of(operations.begin(), operations.end(), [&](OpId op) {
+  return one.size() == other.size() && std::ranges::all_of(operations, [&](OpId op) {
            return one.status(op) == other.status(op) && one.value_at(one.value(op)) == other.value_at(other.value(op)) &&
                   one.value_at(one.expected(op)) == other.value_at(other.expected(op));
          });
@@ -100,7 +100,7 @@ class Questioner {
     const std::optional<FallingToken> fall = calls ? first_falling_token(history_, calls->history) : std::nullopt;
     if (!fall) return std::nullopt;
     const std::vector<Verdict> verdicts = trial_verdicts(history_, asked_.models, asked_);
-    if (std::all_of(verdicts.begin(), verdicts.end(), is_violated)) return std::nullopt;
+    if (std::ranges::all_of(verdicts, is_violated)) return std::nullopt;
     return InputError{history_.line(fall->acquire),
                       "found an acquire that returned " + fall->token.to_json() + " after an earlier acquire had returned " +
                           fall->earlier_token.to_json() + "." +
@@ -121,7 +121,7 @@ class Questioner {
   [[nodiscard]] std::optional<InputError> about_other_clients() const {
     if (find_note(history_.header(), "one-client") == nullptr || options_.object) return std::nullopt;
     const std::vector<Verdict> verdicts = trial_verdicts(history_, asked_.models, asked_);
-    if (std::none_of(verdicts.begin(), verdicts.end(), is_violated)) return std::nullopt;
+    if (std::ranges::none_of(verdicts, is_violated)) return std::nullopt;
     return InputError{0, "found the requests of only one client, which cannot explain all of its responses." +
                              table::choice("If other clients ran at the same time, pass the report's directory") +
                              object_if("the file contains all requests", "etcd-mvcc")};
@@ -132,7 +132,7 @@ class Questioner {
   /// True if some model gets a better verdict under a more lenient reading. Undecided is better than violated, and worse than satisfied.
   [[nodiscard]] bool may_be_excused_by(const History& lenient) const {
     const std::vector<Verdict> verdicts = trial_verdicts(history_, asked_.models, asked_);
-    return std::any_of(verdicts.begin(), verdicts.end(), [&](const Verdict& own) {
+    return std::ranges::any_of(verdicts, [&](const Verdict& own) {
       if (!own.applies || own.answer == Answer::satisfied) return false;
       const Verdict other = std::move(trial_verdicts(lenient, {own.model}, asked_).front());
       return !is_violated(other) && other.answer != own.answer;

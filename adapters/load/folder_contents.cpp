@@ -35,13 +35,13 @@ constexpr std::array<std::string_view, 3> kRestOfRun{"results.edn", "test.jepsen
 
 bool belongs_to_run(const std::string& file) {
   const auto called = [&](std::string_view name) { return name_of(file) == name; };
-  return std::any_of(kEventsOfRun.begin(), kEventsOfRun.end(), called) || std::any_of(kRestOfRun.begin(), kRestOfRun.end(), called);
+  return std::ranges::any_of(kEventsOfRun, called) || std::ranges::any_of(kRestOfRun, called);
 }
 
 /// Maelstrom's history.edn of a kafka run lacks what the final polls returned. Its history.txt has it.
 std::optional<std::string> printed_kafka_history(const std::vector<std::string>& files, std::string_view beginning) {
   if (!beginning.contains(":f :poll, :value [[:poll")) return std::nullopt;
-  const auto found = std::find_if(files.begin(), files.end(), [](const std::string& file) { return name_of(file) == "history.txt"; });
+  const auto found = std::ranges::find_if(files, [](const std::string& file) { return name_of(file) == "history.txt"; });
   if (found == files.end()) return std::nullopt;
   const Result<InputText, InputError> text = InputText::beginning(*found, kBeginningBytes);
   return text && !text->text().empty() ? std::optional(*found) : std::nullopt;
@@ -52,7 +52,7 @@ std::optional<std::string> printed_kafka_history(const std::vector<std::string>&
 std::optional<std::string> history_of_run(const std::vector<std::string>& files) {
   if (std::count_if(files.begin(), files.end(), belongs_to_run) < 2) return std::nullopt;
   for (const std::string_view name : kEventsOfRun) {
-    const auto found = std::find_if(files.begin(), files.end(), [&](const std::string& file) { return name_of(file) == name; });
+    const auto found = std::ranges::find_if(files, [&](const std::string& file) { return name_of(file) == name; });
     if (found == files.end()) continue;
     const Result<InputText, InputError> text = InputText::beginning(*found, kBeginningBytes);
     if (text && text->text().empty()) continue;  // a run that was stopped may leave an empty one
@@ -246,7 +246,7 @@ Result<FolderContents, InputError> contents_at(const std::string& path, const Fo
   if (!folders) return Unexpected(std::move(folders).error());
   contents = std::move(sorter).contents();
   contents.histories.insert(contents.histories.end(), folders->begin(), folders->end());
-  for (std::vector<std::string>* list : {&contents.histories, &contents.others, &contents.of_runs}) std::sort(list->begin(), list->end());
+  for (std::vector<std::string>* list : {&contents.histories, &contents.others, &contents.of_runs}) std::ranges::sort(*list);
   return contents;
 }
 

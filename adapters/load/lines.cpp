@@ -34,7 +34,7 @@ double Lines::fraction_read() const {
 
 HistoryOrErrors Lines::finish(HistoryBuilder&& builder) {
   if (!errors_.empty()) {
-    std::stable_sort(errors_.begin(), errors_.end(), [](const InputError& a, const InputError& b) { return a.line < b.line; });
+    std::ranges::stable_sort(errors_, [](const InputError& a, const InputError& b) { return a.line < b.line; });
     return refused(std::move(errors_), options_.errors_max);
   }
   return std::move(builder).build(options_.errors_max);

@@ -103,7 +103,7 @@ std::optional<InputError> numbers_rounded_alike(std::span<const std::string_view
   for (const std::string_view text : texts) {
     each_numeral(text, kExactDigits + 1, [&](std::string_view numeral) {
       const auto is_point_or_exponent = [](char c) { return !is_digit(c) && c != '-'; };
-      if (numeral.size() <= kExactDigits + 1 || std::none_of(numeral.begin(), numeral.end(), is_point_or_exponent)) return;
+      if (numeral.size() <= kExactDigits + 1 || std::ranges::none_of(numeral, is_point_or_exponent)) return;
       const std::optional<double> number = decimal_of(numeral);
       if (number && !used) used = numbers_in(history, known);
       if (number && used->contains(*number) && has_lost_digits(numeral, *number) && !stands_for_a_time(text, numeral, known))

@@ -66,11 +66,11 @@ std::string outline_of(std::string_view line) {
 }
 
 bool has_any_of(std::string_view text, std::initializer_list<std::string_view> parts) {
-  return std::any_of(parts.begin(), parts.end(), [&](std::string_view part) { return text.contains(part); });
+  return std::ranges::any_of(parts, [&](std::string_view part) { return text.contains(part); });
 }
 
 bool begins_with_any_of(std::string_view text, std::initializer_list<std::string_view> parts) {
-  return std::any_of(parts.begin(), parts.end(), [&](std::string_view part) { return text.starts_with(part); });
+  return std::ranges::any_of(parts, [&](std::string_view part) { return text.starts_with(part); });
 }
 
 Resemblance resemblance_of(std::string_view text) {
@@ -128,7 +128,7 @@ std::string encoding_rows(std::string_view text, const std::string& path) {
   if (!legacy_encoding(text, path)) return {};
   const InputError error = not_utf8(text).value();
   std::string command = conversion_command(path);
-  std::replace(command.begin(), command.end(), '\n', '?');  // in the path
+  std::ranges::replace(command, '\n', '?');  // in the path
   return "\n  line " + std::to_string(error.line) + ", " + error.message +
          ";\n    if it was saved in an older encoding, such as Windows-1252, convert it:\n    " + command;
 }

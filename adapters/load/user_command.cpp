@@ -26,7 +26,7 @@ std::string UserCommand::text() const {
 
 UserCommand command_for_input(const ReadOptions& options, std::string_view input) {
   UserCommand command = options.command ? *options.command : UserCommand();
-  const auto file = std::find(command.arguments.begin(), command.arguments.end(), shell_quoted(options.file));
+  const auto file = std::ranges::find(command.arguments, shell_quoted(options.file));
   if (file != command.arguments.end()) *file = shell_quoted(input);
   if (command.arguments.empty()) command.arguments = {shell_quoted(input)};
   return command;

@@ -151,8 +151,8 @@ LoadedOrErrors read_and_weigh(const ReadOptions& options, const ReadAgain& read_
   listing.doubts = &unweighed;
   if (const auto question = loaded ? question_about_assumptions(*loaded, listing, read) : std::nullopt)
     return Unexpected(std::vector{*question});
-  std::stable_sort(doubts.begin(), doubts.end(), [](const Doubt& a, const Doubt& b) { return a.rows < b.rows; });  // errors are rare
-  const auto others = std::stable_partition(doubts.begin(), doubts.end(), [](const Doubt& doubt) { return doubt.suggests_outcome; });
+  std::ranges::stable_sort(doubts, [](const Doubt& a, const Doubt& b) { return a.rows < b.rows; });  // errors are rare
+  const auto others = std::ranges::stable_partition(doubts, [](const Doubt& doubt) { return doubt.suggests_outcome; }).begin();
   std::vector<Doubt> suspects(doubts.begin(), others);  // with only the meanings that there is evidence for
   for (Doubt& doubt : suspects) {
     doubt.meanings = doubt.indicated;
@@ -179,12 +179,12 @@ LoadedOrErrors read_and_weigh(const ReadOptions& options, const ReadAgain& read_
     error.kind = obstacle.kind;
     return Unexpected(std::vector{error});
   }
-  const bool needs_proof = std::any_of(suspects.begin(), suspects.end(), std::mem_fn(&Doubt::needs_proof));
+  const bool needs_proof = std::ranges::any_of(suspects, std::mem_fn(&Doubt::needs_proof));
   if (needs_proof && !options.asked) return ask();  // a converted file may later be asked anything
   try {
     weigher.start_from(loaded->history);
     Dependence dependence = weigher.dependence_on(suspects);
-    const bool may_hide_a_read = std::any_of(suspects.begin(), suspects.end(), std::mem_fn(&Doubt::only_empty_reads));
+    const bool may_hide_a_read = std::ranges::any_of(suspects, std::mem_fn(&Doubt::only_empty_reads));
     if (dependence == Dependence::certain || (dependence == Dependence::possible && (needs_proof || may_hide_a_read))) return ask();
     if (options.asked) dependence = weigher.dependence_on(doubts);
     // The file may have a true violation and a false one, and the explanation must show the true one.

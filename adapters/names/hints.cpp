@@ -51,12 +51,12 @@ std::vector<std::string> parts_of(std::string_view name) {
 }
 
 bool has_part_among(const std::vector<std::string>& parts, std::string_view words) {
-  return std::any_of(parts.begin(), parts.end(), [&](const std::string& part) { return words.contains(part); });
+  return std::ranges::any_of(parts, [&](const std::string& part) { return words.contains(part); });
 }
 
 bool contains_any_of(std::string_view text, std::initializer_list<std::string_view> phrases) {
   const std::string plain = plain_word(text);
-  return std::any_of(phrases.begin(), phrases.end(), [&](std::string_view phrase) { return plain.contains(phrase); });
+  return std::ranges::any_of(phrases, [&](std::string_view phrase) { return plain.contains(phrase); });
 }
 
 /// The plain name of a column without the objects around it, between blanks.
@@ -70,8 +70,7 @@ bool hints_at(std::string_view column, Field field) {
   std::vector<std::string> parts = parts_of(column);
   if (parts.size() > 1 && (parts.back() == " id " || parts.back() == " name ")) parts.pop_back();
   if (parts.size() > 1) parts.erase(parts.begin(), parts.end() - 1);  // the last noun says what it is: cache_key, key_size
-  return std::any_of(kColumnHints.begin(), kColumnHints.end(),
-                     [&](const auto& hint) { return hint.first == field && has_part_among(parts, hint.second); });
+  return std::ranges::any_of(kColumnHints, [&](const auto& hint) { return hint.first == field && has_part_among(parts, hint.second); });
 }
 
 bool hints_at_version(std::string_view column) {
@@ -200,8 +199,7 @@ std::string_view hinted_operation(std::string_view name) {
   const std::vector<std::string> parts = parts_of(name);
   std::set<std::string_view> meanings;
   for (const std::string& part : parts) {
-    const auto hint =
-        std::find_if(kOperationHints.begin(), kOperationHints.end(), [&](const auto& one) { return has_part_among({part}, one.second); });
+    const auto hint = std::ranges::find_if(kOperationHints, [&](const auto& one) { return has_part_among({part}, one.second); });
     if (hint != kOperationHints.end()) meanings.insert(hint->first);
     if (hint == kOperationHints.end() && !has_part_among({part}, kPlainNouns)) return {};
   }

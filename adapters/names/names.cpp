@@ -143,7 +143,7 @@ std::string_view without_unit(std::string_view name, std::optional<int>& power) 
   }
   if (begin == 0) return name;
   const std::string word = plain_word(name.substr(begin, end - begin));
-  const auto unit = std::find_if(kUnits.begin(), kUnits.end(), [&](const Unit& u) { return u.word == word; });
+  const auto unit = std::ranges::find_if(kUnits, [&](const Unit& u) { return u.word == word; });
   if (unit == kUnits.end()) return name;
   power = unit->power;
   return name.substr(0, begin);
@@ -201,9 +201,7 @@ std::string_view name_of(Outcome outcome) {
   return kOutcomeNames[static_cast<std::size_t>(outcome)];
 }
 
-bool is_field_name(std::string_view word) {
-  return std::find(kFieldNames.begin(), kFieldNames.end(), word) != kFieldNames.end() || time_with_unit(word);
-}
+bool is_field_name(std::string_view word) { return std::ranges::contains(kFieldNames, word) || time_with_unit(word); }
 
 std::optional<std::string> half_width(std::string_view text) {
   constexpr std::size_t kBytes = 3;  // U+FF01 to U+FF5E are EF BC 81 to EF BD 9E
@@ -303,7 +301,7 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
   for (const auto& [clio, text] : options.columns) {
     const std::vector<std::string_view> lines = lines_of(text);
     const std::vector<std::string> words(lines.begin(), lines.end());
-    const auto field = std::find(kFieldNames.begin(), kFieldNames.end(), clio);
+    const auto field = std::ranges::find(kFieldNames, clio);
     if (field != kFieldNames.end()) {
       const auto position = static_cast<std::size_t>(field - kFieldNames.begin());
       columns_[position] = words;
@@ -371,7 +369,7 @@ bool Names::maps_inside(std::string_view member) const {
   const std::string begin = std::string(member) + ".";
   const auto next = fields_.lower_bound(begin);
   const auto is_inside = [&](const std::string& column) { return column.starts_with(begin); };
-  return (next != fields_.end() && is_inside(next->first)) || std::any_of(in_rules_.begin(), in_rules_.end(), is_inside);
+  return (next != fields_.end() && is_inside(next->first)) || std::ranges::any_of(in_rules_, is_inside);
 }
 
 bool Names::has_operation(const std::string& name) const {
@@ -403,10 +401,10 @@ std::optional<Kind> Names::operation(std::string_view word) const {
 std::optional<std::string> Names::call(std::string_view word) const {
   if (const std::string* mapped = find(calls_, word)) return *mapped;
   const std::vector<std::string>& known = object_->operations();
-  const auto has = [&](std::string_view name) { return std::binary_search(known.begin(), known.end(), name); };
+  const auto has = [&](std::string_view name) { return std::ranges::binary_search(known, name); };
   if (known.empty() || has(word)) return std::string(word);
   const std::string plain = plain_word(word);
-  const auto like = std::find_if(known.begin(), known.end(), [&](const std::string& name) { return plain_word(name) == plain; });
+  const auto like = std::ranges::find_if(known, [&](const std::string& name) { return plain_word(name) == plain; });
   if (like != known.end()) return *like;
   const std::optional<Kind> kind = in_table(kOperationWords, plain);
   return kind && has(name_of(*kind)) ? std::optional(std::string(name_of(*kind))) : std::nullopt;

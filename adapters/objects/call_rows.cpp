@@ -52,7 +52,7 @@ std::string CallRows::fill(Operation& row, const std::string& operation, Value::
 std::string CallRows::fill(Operation& row, Value request, std::optional<Value> answer, const Value& process, HistoryBuilder& builder) {
   const std::string& operation = *request.member("op")->as_string();
   const std::vector<std::string>& known = object_->operations();
-  if (!known.empty() && !std::binary_search(known.begin(), known.end(), operation)) return unknown_operation(*object_, operation);
+  if (!known.empty() && !std::ranges::binary_search(known, operation)) return unknown_operation(*object_, operation);
   if (const Value* const mark = request.member("final"); mark != nullptr && *mark == Value(true)) {
     if (std::string wrong = take_mark(row, request); !wrong.empty()) return wrong;
   }

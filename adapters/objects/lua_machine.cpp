@@ -20,6 +20,7 @@
 #include "adapters/objects/lua_sandbox.hpp"
 #include "adapters/objects/lua_text.hpp"
 #include "checker/history/value_bytes.hpp"
+#include "checker/support/sort_and_unique.hpp"
 
 namespace clio::lua {
 namespace {
@@ -71,13 +72,13 @@ Machine::Machine(const std::string& file, const std::string& text)
   });
   states_.refuse_tables(std::move(compared).found(),
                         "which the script compares by identity; a state stores only copies of tables, so use a string instead");
-  std::sort(operations_.begin(), operations_.end());
-  std::sort(reads_.begin(), reads_.end());
+  std::ranges::sort(operations_);
+  std::ranges::sort(reads_);
   if (operations_.empty())
     throw UserObjectError(file_ +
                           ": defines no operations; expected one function per operation, such as: function acquire(state, op) ... end");
   for (const std::string& name : reads_) {
-    if (!std::binary_search(operations_.begin(), operations_.end(), name))
+    if (!std::ranges::binary_search(operations_, name))
       throw UserObjectError(file_ + ": `reads` lists " + Value(name).to_json() + ", which is not an operation");
   }
   functions_.resize(operations_.size() + 1);
@@ -101,7 +102,7 @@ void Machine::study_operations() {
       const bool takes_one = about.nparams > 1 && about.isvararg == 0;
       if (takes_one && asked_name != request) left_alone = only_reads_members(text_, asked_name = request);
       if (takes_one) parameters.insert(request);
-      const bool only_reads = std::binary_search(reads_.begin(), reads_.end(), operations_[i]);
+      const bool only_reads = std::ranges::binary_search(reads_, operations_[i]);
       functions_[i] = {.at = luaL_ref(lua_->state(), LUA_REGISTRYINDEX),
                        .takes_request = about.nparams > 1 || about.isvararg != 0,
                        .only_reads = only_reads,
@@ -137,8 +138,7 @@ void Machine::note_operations() {
       std::size_t size = 0;
       const char* const name = lua_type(state, -2) == LUA_TSTRING ? lua_tolstring(state, -2, &size) : nullptr;
       const bool operation =
-          name != nullptr && lua_isfunction(state, -1) &&
-          (all || std::find(std::begin(kNoOperations), std::end(kNoOperations), std::string_view(name, size)) == std::end(kNoOperations));
+          name != nullptr && lua_isfunction(state, -1) && (all || !std::ranges::contains(kNoOperations, std::string_view(name, size)));
       if (!operation) continue;
       operations_.emplace_back(name, size);
       lua_pushvalue(state, -2), lua_pushvalue(state, -2), lua_rawset(state, functions);
@@ -210,8 +210,7 @@ void Machine::push_operation_again(const UserObject::Call& call, const NullArgum
     return static_cast<void>(lua_rawgeti(state, LUA_REGISTRYINDEX, asked.at));
   push_operation(call, nulls);
   const Value::Array& members = std::get<Value::Array>(call.request.data());
-  if (std::any_of(members.begin(), members.end(), [](const Value& value) { return value.as_array() != nullptr || value.is_object(); }))
-    return;
+  if (std::ranges::any_of(members, [](const Value& value) { return value.as_array() != nullptr || value.is_object(); })) return;
   lua_pushvalue(state, -1);
   asked.request = Value();
   asked.at == LUA_NOREF ? static_cast<void>(asked.at = luaL_ref(state, LUA_REGISTRYINDEX))
@@ -352,7 +351,7 @@ bool Machine::reply(std::string_view state, const UserObject::Call& call, Reply&
 }
 
 Machine::Function& Machine::function_of(const std::string& operation) {
-  const auto found = std::find(operations_.begin(), operations_.end(), operation);
+  const auto found = std::ranges::find(operations_, operation);
   return functions_[static_cast<std::size_t>(found - operations_.begin())];
 }
 
@@ -369,8 +368,7 @@ void Machine::fail_differing(const std::string& operation) {
 std::vector<Value> Machine::answers(std::string_view state, const UserObject::Call& call) {
   std::vector<Value> answers;
   each_choice(state, call, [&] { answers.push_back(last_value()); });
-  std::sort(answers.begin(), answers.end());
-  answers.erase(std::unique(answers.begin(), answers.end()), answers.end());
+  sort_and_unique(answers);
   return answers;
 }
 
@@ -421,8 +419,7 @@ Value Machine::workload(const Value& client, const std::function<std::size_t(std
   });
   draw_ = nullptr;
   const Value* const op = asked.member("op");
-  if (asked.is_null() ||
-      (op != nullptr && op->as_string() != nullptr && std::binary_search(operations_.begin(), operations_.end(), *op->as_string())))
+  if (asked.is_null() || (op != nullptr && op->as_string() != nullptr && std::ranges::binary_search(operations_, *op->as_string())))
     return asked;
   throw UserObjectError(file_ + ": workload: returns " + asked.to_json() + "; expected an operation, such as { op = \"" +
                         operations_.front() + "\" }, or nil");

@@ -26,7 +26,7 @@ struct Place {
 };
 
 bool is_one_of(const Token& token, std::initializer_list<std::string_view> words) {
-  return std::any_of(words.begin(), words.end(), [&](std::string_view word) { return token == word; });
+  return std::ranges::any_of(words, [&](std::string_view word) { return token == word; });
 }
 
 class PlaceUses {
@@ -98,7 +98,7 @@ class PlaceUses {
   };
 
   static bool any_in(const std::set<Place>& places, const std::set<Place>& others) {
-    return std::any_of(places.begin(), places.end(), [&](const Place& place) { return others.contains(place); });
+    return std::ranges::any_of(places, [&](const Place& place) { return others.contains(place); });
   }
 
   [[nodiscard]] std::set<Place> reached_from(const Place& start, bool through_fields) const {

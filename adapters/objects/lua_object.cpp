@@ -32,9 +32,8 @@ std::vector<std::string_view> lines_of_code(std::string_view script) {
 /// The name does not count, because a user's own kafka.lua is judged like any other script.
 bool has_code_of_kafka(std::string_view script) {
   const std::span<const ShippedObject> all = shipped_objects();
-  return std::any_of(all.begin(), all.end(), [&](const ShippedObject& shipped) {
-    return shipped.name == "kafka" && lines_of_code(shipped.text) == lines_of_code(script);
-  });
+  return std::ranges::any_of(
+      all, [&](const ShippedObject& shipped) { return shipped.name == "kafka" && lines_of_code(shipped.text) == lines_of_code(script); });
 }
 
 class LuaObject final : public UserObject, public std::enable_shared_from_this<LuaObject> {
@@ -53,7 +52,7 @@ class LuaObject final : public UserObject, public std::enable_shared_from_this<L
   const std::string& name() const override { return name_; }
   const std::string& source() const override { return text_; }
   const std::vector<std::string>& operations() const override { return operations_; }
-  bool only_reads(std::string_view operation) const override { return std::binary_search(reads_.begin(), reads_.end(), operation); }
+  bool only_reads(std::string_view operation) const override { return std::ranges::binary_search(reads_, operation); }
   bool asks_who() const override { return asks_who_; }
   std::size_t alike_from() const override { return alike_from_; }
   bool is_kafka() const override { return is_kafka_; }

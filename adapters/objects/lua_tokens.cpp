@@ -53,10 +53,10 @@ Token Tokens::take() {
     return cut(Token::text, end + 1);
   }
   if (letter(first) || digit(first)) {
-    const auto end = std::find_if_not(rest_.begin(), rest_.end(), [](char c) { return letter(c) || digit(c); });
+    const auto end = std::ranges::find_if_not(rest_, [](char c) { return letter(c) || digit(c); });
     const std::string_view written = rest_.substr(0, static_cast<std::size_t>(end - rest_.begin()));
-    const bool whole = std::all_of(written.begin(), written.end(), digit);
-    const bool known = std::find(std::begin(kWords), std::end(kWords), written) != std::end(kWords);
+    const bool whole = std::ranges::all_of(written, digit);
+    const bool known = std::ranges::contains(kWords, written);
     return cut(whole ? Token::number : digit(first) ? Token::symbol : known ? Token::word : Token::name, written.size());
   }
   for (const std::string_view symbol : kLongSymbols) {

@@ -26,7 +26,7 @@ class Tokens {
   }
   [[nodiscard]] std::size_t size() const { return all_.size(); }
   [[nodiscard]] bool contain(std::string_view name) const {
-    return std::any_of(all_.begin(), all_.end(), [&](const Token& token) { return token.type == Token::name && token == name; });
+    return std::ranges::any_of(all_, [&](const Token& token) { return token.type == Token::name && token == name; });
   }
   /// Removes the tokens of the global function named `function`, so that an analysis ignores it. Does nothing if the script mentions the
   /// name anywhere else, since other code might call the function.

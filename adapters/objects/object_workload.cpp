@@ -31,7 +31,7 @@ Value ObjectWorkload::next(const Client& client, const std::function<std::size_t
 
 bool ObjectWorkload::only_reads(const Value& operation) const {
   const std::vector<std::string>& reads = machine_->reads();
-  return std::binary_search(reads.begin(), reads.end(), *operation.member("op")->as_string());
+  return std::ranges::binary_search(reads, *operation.member("op")->as_string());
 }
 
 bool ObjectWorkload::looks_at_session() const {

@@ -7,6 +7,8 @@
 #include <optional>
 #include <string_view>
 
+#include "checker/support/sort_and_unique.hpp"
+
 namespace clio {
 namespace {
 
@@ -30,8 +32,7 @@ class ObjectsByKey final : public UserObject {
       source_ += pattern + "\n" + kind->source() + "\n";
       operations_.insert(operations_.end(), kind->operations().begin(), kind->operations().end());
     }
-    std::sort(operations_.begin(), operations_.end());
-    operations_.erase(std::unique(operations_.begin(), operations_.end()), operations_.end());
+    sort_and_unique(operations_);
   }
 
   const std::string& name() const override { return name_; }
@@ -44,14 +45,14 @@ class ObjectsByKey final : public UserObject {
   const std::vector<std::string>& operations() const override { return operations_; }
   /// Of all kinds that have it.
   bool only_reads(std::string_view operation) const override {
-    return std::all_of(kinds_.begin(), kinds_.end(), [&](const auto& kind) {
+    return std::ranges::all_of(kinds_, [&](const auto& kind) {
       const std::vector<std::string>& own = kind.second->operations();
-      return kind.second->only_reads(operation) || !std::binary_search(own.begin(), own.end(), operation);
+      return kind.second->only_reads(operation) || !std::ranges::binary_search(own, operation);
     });
   }
   std::string describe(const Call& call) const override { return kinds_[kind_of(call)].second->describe(call); }
   bool asks_who() const override {
-    return std::any_of(kinds_.begin(), kinds_.end(), [](const auto& kind) { return kind.second->asks_who(); });
+    return std::ranges::any_of(kinds_, [](const auto& kind) { return kind.second->asks_who(); });
   }
   std::unique_ptr<Server> serve() const override { return std::make_unique<Servers>(*this); }
 

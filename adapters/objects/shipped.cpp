@@ -20,7 +20,7 @@ enum class Role : std::uint8_t { script, name_of_built_in };
 std::shared_ptr<const UserObject> made_of(std::span<const ShippedObject> objects, std::string_view name, Role role = Role::script) {
   static std::mutex mutex;
   static std::map<std::pair<std::string_view, Role>, std::shared_ptr<const UserObject>> made;
-  const auto found = std::find_if(objects.begin(), objects.end(), [&](const ShippedObject& object) { return object.name == name; });
+  const auto found = std::ranges::find_if(objects, [&](const ShippedObject& object) { return object.name == name; });
   if (found == objects.end()) return nullptr;
   const std::lock_guard lock(mutex);
   std::shared_ptr<const UserObject>& object = made[{found->name, role}];

@@ -33,7 +33,7 @@ bool is_alphanumeric_or(char c, std::string_view others) {
 }
 
 bool consists_of(std::string_view text, std::string_view others) {
-  return !text.empty() && std::all_of(text.begin(), text.end(), [&](char c) { return is_alphanumeric_or(c, others); });
+  return !text.empty() && std::ranges::all_of(text, [&](char c) { return is_alphanumeric_or(c, others); });
 }
 
 std::vector<std::string_view> split(std::string_view text, char separator) {
@@ -77,7 +77,7 @@ std::optional<std::string> address_of(std::string_view text, int default_port) {
 
 bool are_servers(std::string_view list, int default_port) {
   const std::vector<std::string_view> servers = split(list, ',');
-  return std::all_of(servers.begin(), servers.end(), [&](std::string_view one) { return address_of(one, default_port).has_value(); });
+  return std::ranges::all_of(servers, [&](std::string_view one) { return address_of(one, default_port).has_value(); });
 }
 
 /// The position of the @ that ends the user and the password, in a URL without its scheme.
@@ -137,7 +137,7 @@ void read_url(std::string_view url, const UrlForm& form, bool quotable, Deployme
   if (!deployment.addresses.empty() && scheme != deployment.scheme) refuse_at("all servers must have the same scheme");
   deployment.scheme = scheme;
   if (!scheme.empty()) {
-    const auto among = [&](const std::vector<std::string>& all) { return std::find(all.begin(), all.end(), scheme) != all.end(); };
+    const auto among = [&](const std::vector<std::string>& all) { return std::ranges::contains(all, scheme); };
     access.tls = among(form.tls_schemes);
     if (!access.tls && !among(form.plain_schemes)) refuse_at("found " + scheme + "://; " + expected_forms(form));
     url.remove_prefix(scheme.size() + 3);

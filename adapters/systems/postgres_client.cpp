@@ -119,7 +119,7 @@ class PostgresClient final : public Client {
   /// The operations one after the other between BEGIN and COMMIT; the answer repeats them, with what was read.
   Answer transaction(Connection& connection, const Request& request) {
     std::string level = options_.isolation;
-    std::replace(level.begin(), level.end(), '-', ' ');
+    std::ranges::replace(level, '-', ' ');
     Json operations = request["txn"];
     try {
       connection.ask("BEGIN ISOLATION LEVEL " + level);

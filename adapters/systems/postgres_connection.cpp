@@ -30,7 +30,7 @@ bool is_refusal(std::string_view sqlstate) {
       "42P01",  // undefined_table
       "55P03",  // lock_not_available
   };
-  return std::find(kRefusals.begin(), kRefusals.end(), sqlstate) != kRefusals.end();
+  return std::ranges::contains(kRefusals, sqlstate);
 }
 
 /// Whether a second try cannot help. libpq gives only text for a failed connection. A server may translate its words, but not its SQLSTATE.
@@ -43,7 +43,7 @@ bool is_denial(const std::string& attempt) {
       // libpq and OpenSSL
       "no password supplied", "certificate", "private key", "alert unknown ca", "server does not support SSL", "channel binding",
       "authentication method", "invalid connection option", "invalid integer value", " value: \"", "definition of service", "service file"};
-  return std::any_of(kSigns.begin(), kSigns.end(), [&](const char* sign) { return attempt.contains(sign); });
+  return std::ranges::any_of(kSigns, [&](const char* sign) { return attempt.contains(sign); });
 }
 
 /// Throws what libpq's message about a failed connection means.
@@ -68,10 +68,10 @@ bool is_denial(const std::string& attempt) {
     }
   }
   if (attempts.empty()) throw Lost{address + ": " + unreachable, false};
-  attempts.erase(std::unique(attempts.begin(), attempts.end()), attempts.end());
+  attempts.erase(std::ranges::unique(attempts).begin(), attempts.end());
   std::string why = address + ": " + attempts.front();
   for (std::size_t i = 1; i < attempts.size(); ++i) why += "; on the next attempt: " + attempts[i];
-  if (std::all_of(attempts.begin(), attempts.end(), is_denial)) throw Denied{why};
+  if (std::ranges::all_of(attempts, is_denial)) throw Denied{why};
   throw Lost{why, false};
 }
 

@@ -56,7 +56,7 @@ class Cluster final : public Topology {
   void forget(const std::string& address) override {
     stale_ = true;
     std::erase_if(moved_, [&](const auto& moved) { return moved.second == address; });
-    std::stable_partition(nodes_.begin(), nodes_.end(), [&](const std::string& node) { return node != address; });
+    std::ranges::stable_partition(nodes_, [&](const std::string& node) { return node != address; });
   }
 
   /// "MOVED 3999 10.0.0.2:6381", "ASK 3999 ::1:6381", "MOVED 3999 :6381".
@@ -91,7 +91,7 @@ class Cluster final : public Topology {
   }
 
   void note(const std::string& address) {
-    if (std::ranges::find(nodes_, address) == nodes_.end()) nodes_.push_back(address);
+    if (!std::ranges::contains(nodes_, address)) nodes_.push_back(address);
   }
 
   /// An empty host means the host of the node that answered. "?" means a node whose name that node does not know.

@@ -207,7 +207,7 @@ Connection& Connections::renew(const std::string& address) {
 }
 
 std::string Connections::known_as(const std::string& announced) {
-  if (std::ranges::find(settings_.at, announced) != settings_.at.end()) return announced;
+  if (std::ranges::contains(settings_.at, announced)) return announced;
   const auto [name, is_new] = names_.emplace(announced, announced);
   if (!is_new) return name->second;
   const std::set<std::string> places = resolved(announced);

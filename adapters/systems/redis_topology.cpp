@@ -52,7 +52,7 @@ class SentinelGroup final : public Group {
         named_by_option_(!options.sentinels.empty()) {
     if (!named_by_option_) return;
     asked_ = options.sentinels;
-    if (std::ranges::find(asked_, settings.at.front()) == asked_.end()) copies_ = settings.at;
+    if (!std::ranges::contains(asked_, settings.at.front())) copies_ = settings.at;
   }
 
   std::vector<std::string> copies(const std::string&) override {
@@ -100,7 +100,7 @@ class SentinelGroup final : public Group {
   [[nodiscard]] std::string only_group(Connection& sentinel) const {
     const std::vector<std::string> groups = groups_of(sentinel);
     if (groups.size() == 1) return groups.front();
-    if (named_by_option_ && std::ranges::find(groups, "store") != groups.end()) return "store";  // the default name of the group
+    if (named_by_option_ && std::ranges::contains(groups, "store")) return "store";  // the default name of the group
     throw Denied{sentinel.address() + ": Sentinel watches " + listed(groups) +
                  (groups.empty() ? "" : ". Choose one: --system 'redis --group " + groups.front() + "'")};
   }

@@ -92,7 +92,7 @@ bool rejects_certificate(unsigned long error) {
                                       SSL_AD_CERTIFICATE_REVOKED, SSL_AD_CERTIFICATE_EXPIRED, SSL_AD_CERTIFICATE_UNKNOWN,
                                       SSL_AD_UNKNOWN_CA,          SSL_AD_ACCESS_DENIED,       SSL_AD_DECRYPT_ERROR,
                                       SSL_AD_CERTIFICATE_REQUIRED};
-  return std::find(kAlerts.begin(), kAlerts.end(), ERR_GET_REASON(error) - SSL_AD_REASON_OFFSET) != kAlerts.end();
+  return std::ranges::contains(kAlerts, ERR_GET_REASON(error) - SSL_AD_REASON_OFFSET);
 }
 
 }  // namespace

@@ -203,7 +203,7 @@ std::uint64_t number_in(const char* name) {
 }  // namespace
 
 std::string Settings::node_at(std::string_view address) const {
-  const auto found = std::find(at.begin(), at.end(), address);
+  const auto found = std::ranges::find(at, address);
   return found == at.end() ? std::string(address) : "n" + std::to_string(found - at.begin());
 }
 

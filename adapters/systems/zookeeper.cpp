@@ -48,7 +48,7 @@ std::string numeric(const sockaddr* address, socklen_t size) {
 
 /// The one of `servers` that has this numeric address, or else that address.
 std::string server_with(const std::string& address, const std::vector<std::string>& servers) {
-  if (std::find(servers.begin(), servers.end(), address) != servers.end()) return address;
+  if (std::ranges::contains(servers, address)) return address;
   for (const std::string& server : servers) {
     const auto [host, port] = host_and_port(server);
     addrinfo wanted{}, *first = nullptr;

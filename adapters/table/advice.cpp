@@ -18,7 +18,7 @@ namespace clio::table {
 namespace {
 
 bool is_supported(const Mapping& mapping) {
-  return std::none_of(mapping.begin(), mapping.end(), [](const auto& pair) { return pair.second.empty(); });
+  return std::ranges::none_of(mapping, [](const auto& pair) { return pair.second.empty(); });
 }
 
 /// The option with a placeholder for each of the file's words.
@@ -99,11 +99,11 @@ Mapping with_earlier_answers(const ReadOptions& options, const Mapping& more) {
       };
       return is_single(clio) && is_single(pair.first) && (pair.first == clio || pair.second == words);
     };
-    if (std::any_of(more.begin(), more.end(), replaces)) continue;
+    if (std::ranges::any_of(more, replaces)) continue;
     for (const std::string_view word : lines_of(words)) all.emplace_back(clio, word);
   }
   for (const auto& pair : more) {
-    if (std::find(all.begin(), all.end(), pair) == all.end()) all.push_back(pair);
+    if (!std::ranges::contains(all, pair)) all.push_back(pair);
   }
   return all;
 }

@@ -14,9 +14,8 @@ constexpr int kDepthMax = 16;  // of arrays, as in the native format
 
 bool is_value(const Json& json, bool objects, int depth = 0) {
   if ((json.type == Json::Type::object && !objects) || depth > kDepthMax) return false;
-  return std::all_of(json.items.begin(), json.items.end(), [&](const Json& item) { return is_value(item, objects, depth + 1); }) &&
-         std::all_of(json.members.begin(), json.members.end(),
-                     [&](const auto& member) { return is_value(member.value, objects, depth + 1); });
+  return std::ranges::all_of(json.items, [&](const Json& item) { return is_value(item, objects, depth + 1); }) &&
+         std::ranges::all_of(json.members, [&](const auto& member) { return is_value(member.value, objects, depth + 1); });
 }
 
 /// Whether the text is how JSON writes an integer.
@@ -96,7 +95,7 @@ bool says_blank(const Cell& cell) {
   if (cell.type == Cell::Type::json) return cell.text == "null" || cell.text == "NaN";
   static constexpr std::string_view kWords[] = {"null", "NULL", "Null",  "None",   "NaN",    "nan",   "N/A",    "n/a", "#N/A",     "<NA>",
                                                 "NaT",  "nil",  "<nil>", "<null>", "(null)", "(nil)", "[null]", "\\N", "undefined"};
-  return std::find(std::begin(kWords), std::end(kWords), cell.text) != std::end(kWords);
+  return std::ranges::contains(kWords, cell.text);
 }
 
 std::string read_value(const Cell& cell, bool objects, Value& out) {

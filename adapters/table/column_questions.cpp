@@ -54,7 +54,7 @@ std::string Columns::hinted(Field field, const std::vector<std::size_t>& columns
     return names::hints_at(column.name, field) || (field == Field::value && names_.field(column.name) == field) ||
            (field == Field::op && (all_operations(column) || is_flag));
   };
-  return std::count_if(columns.begin(), columns.end(), fits) == 1 ? columns_[*std::find_if(columns.begin(), columns.end(), fits)].name : "";
+  return std::count_if(columns.begin(), columns.end(), fits) == 1 ? columns_[*std::ranges::find_if(columns, fits)].name : "";
 }
 
 std::string Columns::ask_for(const std::vector<Field>& fields, const std::vector<std::size_t>& columns) const {
@@ -64,7 +64,7 @@ std::string Columns::ask_for(const std::vector<Field>& fields, const std::vector
     reading.condition += (reading.condition.empty() ? "" : " and ") + (name.empty() ? "a column" : shown(name)) + " contains the " + clio;
   }
   const auto is_named = [](const auto& pair) { return !pair.second.empty(); };
-  if (std::any_of(reading.mapping.begin(), reading.mapping.end(), is_named)) return offer(options_, {reading});
+  if (std::ranges::any_of(reading.mapping, is_named)) return offer(options_, {reading});
   return choice("Specify the mapping with " + tried_option(options_, reading.mapping));
 }
 
@@ -73,22 +73,22 @@ std::string Columns::missing() const {
   std::string text;
   for (const Field field : {Field::process, Field::op}) {
     if (has(field)) continue;
-    const auto empty = std::find_if(columns_.begin(), columns_.end(),
-                                    [&](const Column& column) { return column.filled == 0 && names_.field(column.name) == field; });
+    const auto empty =
+        std::ranges::find_if(columns_, [&](const Column& column) { return column.filled == 0 && names_.field(column.name) == field; });
     if (empty != columns_.end() && fields.empty())
       return "found no values in the column " + shown(empty->name) + "; expected the " + std::string(name_of(field)) + " in each row";
     text += (fields.empty() ? "found no column for the " : " and no column for the ") + std::string(name_of(field));
     fields.push_back(field);
   }
   if (fields.empty()) return {};
-  const bool data = std::any_of(columns_.begin(), columns_.end(), [&](const Column& column) {
+  const bool data = std::ranges::any_of(columns_, [&](const Column& column) {
     std::int64_t integer = 0;
     return is_integer(column.name, integer) || names_.operation(column.name) == Kind::write;
   });
   if (data && fields.size() == 2)
     return "found no header row; expected the column names above the other rows, such as process,op,key,value,call,return";
   std::vector<std::size_t> all(columns_.size());
-  std::iota(all.begin(), all.end(), 0);
+  std::iota(all.begin(), all.end(), 0);  // NOLINT(modernize-use-ranges)
   return text + "; the columns are " + (all.empty() ? "none" : with_values(all)) + "." + ask_for(fields, unknown());
 }
 
@@ -101,7 +101,7 @@ std::string Columns::perhaps_events() const {
     const bool named = names_.field(column.name) == Field::type;
     const auto is_ok = [&](const std::string& word) { return names_.outcome(word) == names::Outcome::ok; };
     if (named ? column.filled < (*this)[Field::op].filled || column.words.size() < 2 || column.words.size() > kEventsMax
-              : !some_invoke(column) || std::none_of(column.words.begin(), column.words.end(), is_ok))
+              : !some_invoke(column) || std::ranges::none_of(column.words, is_ok))
       continue;
     Mapping events = named ? Mapping{{"invoke", ""}, {"ok", ""}} : Mapping{{"type", column.name}};
     for (const std::string& word : column.words) {

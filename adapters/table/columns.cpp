@@ -39,8 +39,8 @@ bool all_words(const Column& column, const Fits& fits) {
 /// Whether the first words are times.
 bool holds_times(const Column& column) {
   Times times;
-  return !column.words.empty() && std::all_of(column.words.begin(), column.words.end(),
-                                              [&](const std::string& word) { return is_infinite_time(word) || times.look(word); });
+  return !column.words.empty() &&
+         std::ranges::all_of(column.words, [&](const std::string& word) { return is_infinite_time(word) || times.look(word); });
 }
 
 /// Compares two numbers, or two dates in ISO 8601.
@@ -52,8 +52,8 @@ bool is_earlier_time(std::string_view a, std::string_view b) {
 /// Also where none can be read, as in 15:01.1: whoever reads the rows says so.
 bool holds_a_time(const Column& column) {
   const auto begins_with_digit = [](const std::string& word) { return !word.empty() && word.front() >= '0' && word.front() <= '9'; };
-  return std::any_of(column.words.begin(), column.words.end(), [](const std::string& word) { return Times().look(word); }) ||
-         (!column.words.empty() && std::all_of(column.words.begin(), column.words.end(), begins_with_digit));
+  return std::ranges::any_of(column.words, [](const std::string& word) { return Times().look(word); }) ||
+         (!column.words.empty() && std::ranges::all_of(column.words, begins_with_digit));
 }
 
 /// Notes how a bare cell spells a number, for Spellings.
@@ -67,7 +67,7 @@ void note_spelling(Column& column, const Cell& cell, bool integer) {
     column.unusual = true;
   } else if (!column.unusual && (is_digit(text.front()) || text.front() == '-' || text.front() == '\xEF')) {
     const auto is_other_letter = [](char c) { return (c | 0x20) >= 'a' && (c | 0x20) <= 'z' && (c | 0x20) != 'e'; };
-    column.unusual = std::none_of(text.begin(), text.end(), is_other_letter);
+    column.unusual = std::ranges::none_of(text, is_other_letter);
   }
 }
 
@@ -95,7 +95,7 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
     column.may_be_time = field == Field::call || field == Field::response || field == Field::time;
     for (const Field time : {Field::call, Field::response, Field::time}) {
       const auto& mapped = names_.columns_of(time);
-      column.may_be_time = column.may_be_time || std::find(mapped.begin(), mapped.end(), column.name) != mapped.end();
+      column.may_be_time = column.may_be_time || std::ranges::contains(mapped, column.name);
     }
   }
   for (std::size_t c = 0; c < cells.size(); ++c) {
@@ -128,7 +128,7 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
     const auto same = [&](const std::string& word) {
       return word.size() == text.size() && word.back() == text.back() && word == text;  // most differ there: 11, 12, 13
     };
-    if (std::any_of(column.words.begin(), column.words.end(), same)) {
+    if (std::ranges::any_of(column.words, same)) {
       column.repeats = true;
     } else if (column.words.size() < kWordsMax) {
       column.words.emplace_back(text);
@@ -172,11 +172,11 @@ bool Columns::all_operations(const Column& column) const {
     return is_operation(word) || Statements::boundary_named(names_.statement(word)) ||
            std::count(ignored.begin(), ignored.end(), word) != 0;
   };
-  return all_words(column, is_statement) && std::any_of(column.words.begin(), column.words.end(), is_operation);
+  return all_words(column, is_statement) && std::ranges::any_of(column.words, is_operation);
 }
 bool Columns::some_invoke(const Column& column) const {
-  return !column.more && std::any_of(column.words.begin(), column.words.end(),
-                                     [&](const std::string& word) { return names_.outcome(word) == names::Outcome::invoke; });
+  return !column.more &&
+         std::ranges::any_of(column.words, [&](const std::string& word) { return names_.outcome(word) == names::Outcome::invoke; });
 }
 
 std::string Columns::settle() {
@@ -214,7 +214,7 @@ std::string Columns::read_rules() {
 void Columns::select(std::string_view operation) {
   of_ = without_rules_;
   for (const FieldRule& rule : rules_.fields) {
-    if (rule.operation == operation) std::replace(of_.begin(), of_.end(), rule.column, kNone);
+    if (rule.operation == operation) std::ranges::replace(of_, rule.column, kNone);
   }
   for (const FieldRule& rule : rules_.fields) {
     for (const Field field : {Field::key, Field::value, Field::expected, Field::success, Field::result}) {
@@ -228,7 +228,7 @@ void Columns::select(std::string_view operation) {
 bool Columns::holds_a_field(std::size_t column) const { return !rules_.fields.empty() && std::count(of_.begin(), of_.end(), column) != 0; }
 
 bool Columns::is_ruled(std::size_t column) const {
-  return std::any_of(rules_.fields.begin(), rules_.fields.end(), [&](const FieldRule& rule) { return rule.column == column; });
+  return std::ranges::any_of(rules_.fields, [&](const FieldRule& rule) { return rule.column == column; });
 }
 
 std::string Columns::take_mapped() {
@@ -260,8 +260,7 @@ std::string Columns::take_mapped() {
   }
   for (const std::string& word : names_.spelled_columns()) {
     const auto called = [&](const Column& column) { return names::plain_word(column.name) == names::plain_word(word); };
-    if (std::none_of(columns_.begin(), columns_.end(), called))
-      return "found no column " + shown(word) + ", although the column mapping refers to it";
+    if (std::ranges::none_of(columns_, called)) return "found no column " + shown(word) + ", although the column mapping refers to it";
   }
   return {};
 }
@@ -285,7 +284,7 @@ std::string Columns::take_own_names() {
 
 /// Whether a column with a clearer name than "response" holds the times of returns.
 bool Columns::has_clear_return() const {
-  return has(Field::response) || std::any_of(columns_.begin(), columns_.end(), [&](const Column& column) {
+  return has(Field::response) || std::ranges::any_of(columns_, [&](const Column& column) {
            return names_.field(column.name) == Field::response && !may_name_an_answer(column.name) && holds_times(column);
          });
 }
@@ -324,16 +323,15 @@ std::optional<Field> Columns::meaning_of(const Column& column) const {
       return *field == Field::op ? field : std::nullopt;
     case Field::result: {  // no call has an answer, so a result in every row of events says which event it is
       const bool of_events = column.filled == rows_ && all_outcomes(column) && some_invoke(column) && !has(Field::status) &&
-                             std::none_of(columns_.begin(), columns_.end(), [&](const Column& other) {
+                             std::ranges::none_of(columns_, [&](const Column& other) {
                                return names_.field(other.name) == Field::response || names_.field(other.name) == Field::duration;
                              });
       return of_events ? Field::status : Field::result;
     }
     case Field::ignore: return std::nullopt;
     case Field::version:
-      if (options_.version_order && std::any_of(column.words.begin(), column.words.end(), may_be_version)) return field;
-      return std::all_of(column.words.begin(), column.words.end(), options_.object ? is_whole_number : may_be_version) ? field
-                                                                                                                       : std::nullopt;
+      if (options_.version_order && std::ranges::any_of(column.words, may_be_version)) return field;
+      return std::ranges::all_of(column.words, options_.object ? is_whole_number : may_be_version) ? field : std::nullopt;
     default: return field;
   }
 }
@@ -341,13 +339,12 @@ std::optional<Field> Columns::meaning_of(const Column& column) const {
 /// A response time is how long it took, unless there is the time of the request.
 void Columns::take_times_of_requests() {
   const auto called = [&](std::string_view name) {
-    const auto found = std::find_if(columns_.begin(), columns_.end(), [&](const Column& column) {
-      return !column.used && names::plain_word(column.name) == name && holds_a_time(column);
-    });
+    const auto found = std::ranges::find_if(
+        columns_, [&](const Column& column) { return !column.used && names::plain_word(column.name) == name && holds_a_time(column); });
     return static_cast<std::size_t>(found - columns_.begin());
   };
   const std::size_t call = called("requesttime"), response = called("responsetime");
-  const bool others = std::any_of(columns_.begin(), columns_.end(), [&](const Column& column) {
+  const bool others = std::ranges::any_of(columns_, [&](const Column& column) {
     const auto field = names_.field(column.name);
     return field == Field::call || field == Field::response || field == Field::time;
   });
@@ -359,7 +356,7 @@ void Columns::take_times_of_requests() {
 /// `ret` usually contains results. It is the return time if the table needs one, and updates have it too.
 void Columns::take_ret() {
   const auto is_duration = [&](const Column& column) { return names_.field(column.name) == Field::duration; };
-  if (first_call_ == kNone || has_clear_return() || std::any_of(columns_.begin(), columns_.end(), is_duration)) return;
+  if (first_call_ == kNone || has_clear_return() || std::ranges::any_of(columns_, is_duration)) return;
   for (std::size_t c = 0; c < columns_.size(); ++c) {
     const Column& column = columns_[c];
     const bool is_in_most_rows = 3 * (column.filled - column.unset_times) >= 2 * columns_[first_call_].filled;
@@ -378,8 +375,8 @@ std::string Columns::take_known_names() {
   }
   // A result beside a status stays one, also where it says nothing but ok.
   std::vector<std::size_t>& statuses = candidates[static_cast<std::size_t>(Field::status)];
-  const auto results = std::stable_partition(statuses.begin(), statuses.end(),
-                                             [&](std::size_t c) { return names_.field(columns_[c].name) != Field::result; });
+  const auto results =
+      std::ranges::stable_partition(statuses, [&](std::size_t c) { return names_.field(columns_[c].name) != Field::result; }).begin();
   if (results != statuses.begin()) {
     std::copy(results, statuses.end(), std::back_inserter(candidates[static_cast<std::size_t>(Field::result)]));
     statuses.erase(results, statuses.end());
@@ -393,18 +390,16 @@ std::string Columns::take_known_names() {
     }
     if (columns.size() > 1) std::erase_if(columns, [&](std::size_t c) { return is_ruled(c); });
     if (columns.empty() || has(field) || (field == Field::time && has(Field::call) && has(Field::response))) continue;
-    const auto own =
-        std::find_if(columns.begin(), columns.end(), [&](std::size_t c) { return names::plain_word(columns_[c].name) == name_of(field); });
+    const auto own = std::ranges::find_if(columns, [&](std::size_t c) { return names::plain_word(columns_[c].name) == name_of(field); });
     if (own != columns.end()) columns = {*own};
     if (columns.size() > 1 && rows_ > 1) {  // what is the same everywhere tells nothing apart
       std::vector<std::size_t> telling;
-      std::copy_if(columns.begin(), columns.end(), std::back_inserter(telling),
-                   [&](std::size_t c) { return columns_[c].words.size() > 1; });
+      std::ranges::copy_if(columns, std::back_inserter(telling), [&](std::size_t c) { return columns_[c].words.size() > 1; });
       if (telling.size() == 1) columns = telling;
     }
     if (columns.size() > 1 && field == Field::op) {
       std::vector<std::size_t> known;
-      std::copy_if(columns.begin(), columns.end(), std::back_inserter(known), [&](std::size_t c) { return all_operations(columns_[c]); });
+      std::ranges::copy_if(columns, std::back_inserter(known), [&](std::size_t c) { return all_operations(columns_[c]); });
       if (known.size() == 1) columns = known;
     }
     if (columns.size() == 1) {
@@ -428,7 +423,7 @@ void Columns::take_empty() {
       return !column.used && column.filled == 0 && rows_ != 0 && names_.field(column.name) == field;
     };
     if (std::count_if(columns_.begin(), columns_.end(), fits) == 1)
-      take(field, static_cast<std::size_t>(std::find_if(columns_.begin(), columns_.end(), fits) - columns_.begin()));
+      take(field, static_cast<std::size_t>(std::ranges::find_if(columns_, fits) - columns_.begin()));
   }
 }
 
@@ -480,7 +475,7 @@ void Columns::find_levels() {
       if (has_errors) return level == names::Level::serious;
       return level ? level != names::Level::harmless : is_whole_number(word) && column.words.size() > 1;
     };
-    if (!column.used && column.levels && std::any_of(column.words.begin(), column.words.end(), matters)) take(Field::error, c);
+    if (!column.used && column.levels && std::ranges::any_of(column.words, matters)) take(Field::error, c);
   }
 }
 
@@ -522,7 +517,7 @@ std::vector<std::size_t> Columns::unknown() const {
                         name == "row" || name == "seq";
     const bool labels = name.empty() || name.starts_with("unnamed");  // of the rows that pandas has kept, without a name
     const bool numbers_rows = (column.row_numbers && counts && !names_.part_of_scan(column.name)) ||
-                              (labels && !column.repeats && std::all_of(column.words.begin(), column.words.end(), is_whole_number));
+                              (labels && !column.repeats && std::ranges::all_of(column.words, is_whole_number));
     const bool needless = names_.field(column.name) == Field::ignore || names_.field(column.name) == Field::duration;
     if (!column.used && column.filled != 0 && !numbers_rows && !needless && !is_ruled(c)) unknown.push_back(c);
   }
@@ -540,7 +535,7 @@ std::optional<names::Outcome> Columns::status(std::size_t c, std::string_view wo
   const Column& column = columns_[c];
   const auto is_word = [&](const std::string& other) { return other == "0" || names_.outcome(other) == names::Outcome::ok; };
   const bool is_http = word.starts_with("20") || names::plain_word(column.name).contains("http") ||
-                       (2 * column.filled > rows_ && std::none_of(column.words.begin(), column.words.end(), is_word));
+                       (2 * column.filled > rows_ && std::ranges::none_of(column.words, is_word));
   return is_http ? said : std::nullopt;
 }
 

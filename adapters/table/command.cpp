@@ -23,7 +23,7 @@ bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x
 std::string object_option(const ReadOptions& options) {
   if (!options.object) return options.built_in ? " --object " + std::string(name_of(*options.built_in)) : "";
   const std::string& name = options.object->name();
-  if (std::any_of(name.begin(), name.end(), is_control) || options.object->in_header() != Value(name)) return " --object OBJECT";
+  if (std::ranges::any_of(name, is_control) || options.object->in_header() != Value(name)) return " --object OBJECT";
   const auto shipped = object_named_or_built_in(name);
   return " --object " + shell_quoted(shipped && shipped->source() == options.object->source() ? name : name + ".lua");
 }
@@ -48,12 +48,12 @@ Mapping with_short_words(Mapping mapping) {
 
 std::string shown(std::string_view text) {
   std::string word = shortened(text, 24);
-  std::replace_if(word.begin(), word.end(), is_control, ' ');
+  std::ranges::replace_if(word, is_control, ' ');
   return "'" + word + "'";
 }
 
 std::string typed(const std::string& clio, std::string_view word) {
-  const bool hard = word.size() > kShownInCommand || std::any_of(word.begin(), word.end(), is_control);
+  const bool hard = word.size() > kShownInCommand || std::ranges::any_of(word, is_control);
   return clio + "=" + (hard ? "WORD" : std::string(word));
 }
 
@@ -64,7 +64,7 @@ std::string columns_option(const ReadOptions& options, const std::vector<std::pa
 
 std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
   if (options.is_for_a_gate) return "set the subject's " + columns_option(options, more);
-  const bool named = std::none_of(options.file.begin(), options.file.end(), is_control) && !options.file.empty() && options.file != "-" &&
+  const bool named = std::ranges::none_of(options.file, is_control) && !options.file.empty() && options.file != "-" &&
                      options.file.size() <= kShownInCommand && !first_invalid_utf8(options.file);
   const std::string file = named ? options.file : "FILE";
   if (!options.command) return "clio check " + columns_option(options, more) + " " + shell_quoted(file);
@@ -79,7 +79,7 @@ std::string mapping_text(const ReadOptions& options, const std::vector<std::pair
   const auto needs_json = [](const auto& pair) {
     return std::any_of(pair.second.begin(), pair.second.end(), [](char c) { return c == ',' || c == '=' || is_control(c); });
   };
-  if (std::any_of(all.begin(), all.end(), needs_json)) return mapping_json(all);
+  if (std::ranges::any_of(all, needs_json)) return mapping_json(all);
   for (const auto& [clio, word] : all) mapping += (mapping.empty() ? "" : ",") + clio + "=" + word;
   return mapping;
 }

@@ -87,7 +87,7 @@ SqlWarning sql_warning_in(std::string_view text, std::string_view column) {
 
 bool is_evidence(Facts facts) {
   const auto matches = [&](const MeaningRule& rule) { return rule.matches(facts); };
-  return (facts & fact::in_status) != 0 || std::any_of(std::begin(kIndicated), std::end(kIndicated), matches);
+  return (facts & fact::in_status) != 0 || std::ranges::any_of(kIndicated, matches);
 }
 
 void add_meanings(Facts facts, Doubt& doubt) {

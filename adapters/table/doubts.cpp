@@ -62,7 +62,7 @@ InputError question_about(std::span<const Doubt> doubts, const ReadOptions& opti
         found_nothing ? names::suggests_nothing_found(doubt.word) : meaning == Doubt::Meaning::fail && doubt.place == Doubt::Place::other;
     return std::pair(!doubt.indicated.contains(meaning), !(is_said && doubt.indicated.contains(meaning)));
   };
-  std::stable_sort(meanings.begin(), meanings.end(), [&](Doubt::Meaning a, Doubt::Meaning b) { return rank(a) < rank(b); });
+  std::ranges::stable_sort(meanings, [&](Doubt::Meaning a, Doubt::Meaning b) { return rank(a) < rank(b); });
   for (const Doubt::Meaning meaning : meanings) readings.push_back(reading_as(doubt, meaning));
   if (doubt.place == Doubt::Place::other) readings.push_back({"the column can be ignored", {{"ignore", doubt.column}}});
   const bool sounds_wrong = names::hints_at_error(doubt.word) || names::plain_word(doubt.word) == "false";

@@ -25,20 +25,17 @@ char kind_of_cell(const Cell& cell) {
 }
 
 std::size_t column_with(Field field, const std::vector<std::string>& columns, const names::Names& names) {
-  const auto found = std::find_if(columns.begin(), columns.end(), [&](const std::string& name) { return names.field(name) == field; });
+  const auto found = std::ranges::find_if(columns, [&](const std::string& name) { return names.field(name) == field; });
   return static_cast<std::size_t>(found - columns.begin());
 }
 
-bool is_one_of(std::optional<Field> field, std::initializer_list<Field> fields) {
-  return field && std::find(fields.begin(), fields.end(), *field) != fields.end();
-}
+bool is_one_of(std::optional<Field> field, std::initializer_list<Field> fields) { return field && std::ranges::contains(fields, *field); }
 
 /// True if both tables have the field, but under different names.
 bool names_differ(Field field, const std::vector<std::string>& one, const std::vector<std::string>& other, const names::Names& names) {
   if (column_with(field, one, names) == one.size() || column_with(field, other, names) == other.size()) return false;
-  return std::none_of(one.begin(), one.end(), [&](const std::string& name) {
-    return names.field(name) == field && std::count(other.begin(), other.end(), name) != 0;
-  });
+  return std::ranges::none_of(
+      one, [&](const std::string& name) { return names.field(name) == field && std::count(other.begin(), other.end(), name) != 0; });
 }
 
 }  // namespace
@@ -58,7 +55,7 @@ bool JoinedRows::adds_something(Layout& layout, std::string_view operation, cons
 void JoinedRows::add(Source& source, const names::Names& names) {
   std::vector<Cell> cells;
   while (source.next(cells)) continue;  // JSON shows its columns row by row
-  auto layout = std::find_if(layouts_.begin(), layouts_.end(), [&](const Layout& known) { return known.is_that_of(source); });
+  auto layout = std::ranges::find_if(layouts_, [&](const Layout& known) { return known.is_that_of(source); });
   if (layout == layouts_.end()) layout = layouts_.insert(layout, {.names = source.names(), .has_header_row = source.names_line() != 0});
   const std::size_t width = layout->names.size();
   layout->words.resize(width);
@@ -84,8 +81,7 @@ bool JoinedRows::Layout::may_share_writer(const Layout& other, const names::Name
   const std::array fields{Field::process,  Field::op,   Field::key,      Field::value, Field::result,
                           Field::expected, Field::call, Field::response, Field::time,  Field::duration};
   const auto differs = [&](Field field) { return names_differ(field, names, other.names, known); };
-  return has_header_row == other.has_header_row && has_requests == other.has_requests &&
-         std::none_of(fields.begin(), fields.end(), differs);
+  return has_header_row == other.has_header_row && has_requests == other.has_requests && std::ranges::none_of(fields, differs);
 }
 
 /// An encoder of JSON may omit any zero value. It may also omit a flag that is false, but a file that never has the flag may just as well
@@ -107,14 +103,14 @@ std::optional<Cell> JoinedRows::Layout::cell_of_other_files(std::size_t column, 
 
 JoinedRows::Sample JoinedRows::sample_for(const Source& source, const names::Names& names) const {
   Sample sample{.names = source.names(), .rows = {}, .absent = std::vector<Cell>(source.names().size())};
-  const auto own = std::find_if(layouts_.begin(), layouts_.end(), [&](const Layout& known) { return known.is_that_of(source); });
+  const auto own = std::ranges::find_if(layouts_, [&](const Layout& known) { return known.is_that_of(source); });
   const Layout of_pipe{.names = source.names(), .has_header_row = source.names_line() != 0};  // a pipe is not sampled
   for (const Layout& layout : layouts_) {
     if (!layout.may_share_writer(own == layouts_.end() ? of_pipe : *own, names)) continue;
     const std::size_t first = sample.rows.size();
     sample.rows.resize(first + layout.rows.size());
     for (std::size_t c = 0; c < layout.names.size(); ++c) {
-      const auto named = std::find(sample.names.begin(), sample.names.end(), layout.names[c]);
+      const auto named = std::ranges::find(sample.names, layout.names[c]);
       const std::size_t place = layout.is_that_of(source) ? c : static_cast<std::size_t>(named - sample.names.begin());
       if (place == sample.names.size()) {
         const std::optional<Cell> absent = layout.cell_of_other_files(c, names);

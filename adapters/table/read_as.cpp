@@ -13,8 +13,7 @@ namespace clio::table {
 void TableReader::note_meaning(const std::string& clio, std::string_view word) {
   constexpr std::size_t kMeaningsMax = 64;  // a file has a few, unless it spells them in ever new ways
   const auto same = [&](const auto& known) { return known.second == word && known.first == clio; };
-  if (word != clio && meanings_.size() < kMeaningsMax && std::none_of(meanings_.begin(), meanings_.end(), same))
-    meanings_.emplace_back(clio, word);
+  if (word != clio && meanings_.size() < kMeaningsMax && std::ranges::none_of(meanings_, same)) meanings_.emplace_back(clio, word);
 }
 
 std::string TableReader::read_as() const {
@@ -48,8 +47,7 @@ std::string TableReader::read_as() const {
     const bool changes =
         in_errors_.contains(names::plain_word(word)) || (calls_ && names_.call(clio) == clio && !options_.object->operations().empty());
     const std::pair pair(clio, word);
-    if (clio != word && !changes && !names_.maps_outcome(word) && std::find(mapping.begin(), mapping.end(), pair) == mapping.end())
-      mapping.push_back(pair);
+    if (clio != word && !changes && !names_.maps_outcome(word) && !std::ranges::contains(mapping, pair)) mapping.push_back(pair);
   };
   for (const Field field : {Field::type, Field::status}) {
     for (const std::string& word : columns_.has(field) ? columns_[field].words : std::vector<std::string>()) {

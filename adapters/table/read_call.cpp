@@ -28,7 +28,7 @@ void TableReader::find_members() {
   const std::string around = operations.substr(0, operations.rfind('.') + 1);  // npos + 1 is 0
   for (std::size_t c = 0; c < columns_.count(); ++c) {
     const std::string& name = columns_[c].name;
-    const bool known_to_nobody = std::find(unknown_.begin(), unknown_.end(), c) != unknown_.end();
+    const bool known_to_nobody = std::ranges::contains(unknown_, c);
     if (columns_[c].used || name.empty() || !(known_to_nobody || names_.is_member(name))) continue;
     members_.emplace_back(name.starts_with(around) ? name.substr(around.size()) : name, c);
   }
@@ -49,7 +49,7 @@ std::string TableReader::read_members(Value::Members& members) const {
     const auto replaces = [&](const FieldRule& rule) {
       return rule.operation == operation_ && (rule.field == member.first || rule.column == member.second);
     };
-    if (std::none_of(rules.begin(), rules.end(), replaces)) add(members, member.first, member.second);
+    if (std::ranges::none_of(rules, replaces)) add(members, member.first, member.second);
   }
   std::optional<Value::Members> result;
   for (const FieldRule& rule : rules) {

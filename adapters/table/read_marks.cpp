@@ -36,7 +36,7 @@ void TableReader::find_marks() {
     return;
   }
   const std::vector<std::string>& words = columns_[marks_].words;
-  const auto other = std::find_if(words.begin(), words.end(), [](const std::string& word) { return !mark_of({Cell::Type::bare, word}); });
+  const auto other = std::ranges::find_if(words, [](const std::string& word) { return !mark_of({Cell::Type::bare, word}); });
   if (other != words.end() || columns_[marks_].more) {
     return leave_out("it contains " + (other != words.end() ? shown(*other) : "many different values") +
                      "; expected true, yes, 1 or x for a final read, and otherwise false, no, 0 or an empty cell");

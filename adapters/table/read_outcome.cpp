@@ -92,7 +92,7 @@ std::string TableReader::survey_results() {
     if (read && given(Field::value)) beside_answers.emplace(word);
   }
   const auto never_stored = [&](const std::string& word) { return !results_.stored.contains(word); };
-  results_.beside_answers = std::any_of(beside_answers.begin(), beside_answers.end(), never_stored);
+  results_.beside_answers = std::ranges::any_of(beside_answers, never_stored);
   if (!calls_ || columns_.events() || columns_.has(Field::status)) return {};
 
   // A user's object gets every result as its answer, so the question is about the whole column.
@@ -164,7 +164,7 @@ std::string TableReader::read_outcome(Operation& row) {
     }
   }
   if (row.status == Status::fail) look_for_timeout(row);
-  const bool is_answered = std::any_of(said_.begin(), said_.end(), [](const WordRule* rule) { return rule->says_no || rule->answer; });
+  const bool is_answered = std::ranges::any_of(said_, [](const WordRule* rule) { return rule->says_no || rule->answer; });
   bool told = columns_.has(Field::status), by_text = false;
   for (const std::size_t column : columns_.errors()) {
     told = told || !columns_[column].levels;
@@ -187,7 +187,7 @@ std::string TableReader::read_outcome(Operation& row) {
 /// Many logs call every error a failure. If the row also says that no response arrived, the operation may still have taken effect.
 void TableReader::look_for_timeout(Operation& row) {
   const auto says_unknown = [](const WordRule* rule) { return rule->status == Status::unknown; };
-  if (never_returned_ || std::any_of(said_.begin(), said_.end(), says_unknown)) row.status = Status::unknown;
+  if (never_returned_ || std::ranges::any_of(said_, says_unknown)) row.status = Status::unknown;
   for (std::size_t c = 0; c < cells_.size() && !reads(row.kind); ++c) {
     const bool is_error = std::count(columns_.errors().begin(), columns_.errors().end(), c) != 0;
     const bool is_other = std::count(unknown_.begin(), unknown_.end(), c) != 0;
@@ -257,8 +257,7 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
     // Where the status tells of an error too, the text may still be a negative answer.
     const bool may_answer = (reads(row.kind) || row.kind == Kind::cas) && (!timed_ || row.response != kNever);
     const auto is_harmless = [&](const std::string& word) { return names::says_no_error(word) || outcome(word) == Outcome::ok; };
-    if (errors.filled == columns_.rows() && std::none_of(errors.words.begin(), errors.words.end(), is_harmless))
-      facts |= fact::in_every_row;
+    if (errors.filled == columns_.rows() && std::ranges::none_of(errors.words, is_harmless)) facts |= fact::in_every_row;
     const bool is_doubtful = (!is_clear || (facts & fact::not_found) != 0) && (row.status == Status::ok || may_answer);
     if (is_doubtful && !doubt(row, column, Doubt::Place::error, facts)) return {};
   }

@@ -48,7 +48,7 @@ std::string TableReader::ask_about_pairs(std::size_t column) {
   std::map<std::string, Outcome, std::less<>> events;  // by word of the column
   for (const std::string& word : has_column ? columns_[column].words : std::vector<std::string>())
     events[word] = names::event_in(word).event.value_or(Outcome::ok);
-  const bool is_named = std::any_of(events.begin(), events.end(), [](const auto& entry) { return entry.second == Outcome::invoke; });
+  const bool is_named = std::ranges::any_of(events, [](const auto& entry) { return entry.second == Outcome::invoke; });
   if (has_column && !is_named) events[columns_[column].words.front()] = Outcome::invoke;
 
   std::map<std::string, std::string> open;            // by process: the operation of its request
@@ -85,7 +85,7 @@ std::string TableReader::ask_about_pairs(std::size_t column) {
     const auto stored = std::count_if(entry.second.begin(), entry.second.end(), [&](const auto& word) { return written.contains(word); });
     return entry.first != column && !elsewhere.contains(entry.first) && stored != 0 && stored + 1 >= std::ssize(entry.second);
   };
-  const auto results = std::find_if(read.begin(), read.end(), has_results);
+  const auto results = std::ranges::find_if(read, has_results);
   if (!is_named && results == read.end()) return {};
   Reading paired{"each row is a request or a response", {}}, whole{"each row that names an operation describes the whole operation", {}};
   if (has_column) paired.mapping = {{"type", columns_[column].name}}, whole.mapping = {{"ignore", columns_[column].name}};

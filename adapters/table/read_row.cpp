@@ -78,7 +78,7 @@ bool TableReader::says_nothing() const {
   if (given(Field::op) && !columns_.events()) return false;
   if (given(Field::type)) {
     const std::vector<std::string>& ignored = names_.columns_of(Field::ignore);
-    if (std::find(ignored.begin(), ignored.end(), cell(Field::type).text) != ignored.end()) return !given(Field::op);
+    if (std::ranges::contains(ignored, cell(Field::type).text)) return !given(Field::op);
   }
   for (const Field field : {Field::op, Field::key, Field::value, Field::result, Field::call, Field::response}) {
     if (given(field)) return false;
@@ -114,7 +114,7 @@ std::string TableReader::hinted_operation(const std::string& word) const {
 std::string TableReader::ask_what_words_mean(Field field) const {
   constexpr std::size_t kMappedMax = 6;
   std::vector<std::string> words = columns_[field].words;
-  if (std::find(words.begin(), words.end(), cell(field).text) == words.end()) words.emplace(words.begin(), cell(field).text);
+  if (!std::ranges::contains(words, cell(field).text)) words.emplace(words.begin(), cell(field).text);
   std::erase_if(words, [&](const std::string& word) {
     if (field != Field::op) return names_.outcome(word).has_value();
     return names_.operation(word) || Statements::boundary_named(names_.statement(word)) || names::plain_word(word) == "scan" ||
@@ -421,8 +421,7 @@ std::string TableReader::read_success(Operation& row) {
 /// How the column of successes says that one was.
 std::string TableReader::word_for_true() const {
   const std::vector<std::string>& words = columns_[Field::success].words;
-  const auto found =
-      std::find_if(words.begin(), words.end(), [](const std::string& word) { return truth_of({Cell::Type::bare, word}) == true; });
+  const auto found = std::ranges::find_if(words, [](const std::string& word) { return truth_of({Cell::Type::bare, word}) == true; });
   return found == words.end() ? "true" : *found;
 }
 

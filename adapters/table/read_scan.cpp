@@ -20,7 +20,7 @@ std::optional<bool> says_descending(const Cell& cell) {
 /// The first column in which this row has a part of a scan's request; Columns::kNone if it has none.
 std::size_t TableReader::first_part_of_scan() const {
   const auto is_filled = [&](std::size_t c) { return c < cells_.size() && !is_blank(cells_[c]); };
-  const auto found = std::find_if(parts_of_scans_.begin(), parts_of_scans_.end(), is_filled);
+  const auto found = std::ranges::find_if(parts_of_scans_, is_filled);
   return found == parts_of_scans_.end() ? Columns::kNone : *found;
 }
 
@@ -50,8 +50,7 @@ std::string TableReader::read_range(Operation& row) {
       member = builder_.value(Value(std::string(cells_[c].text)));
     }
     const auto is_it = [&](const auto& other) { return other.first == *part; };
-    if (std::any_of(request.begin(), request.end(), is_it))
-      return "found two columns for the scan parameter " + shown(*part) + "; expected one";
+    if (std::ranges::any_of(request, is_it)) return "found two columns for the scan parameter " + shown(*part) + "; expected one";
     request.emplace_back(*part, builder_.value_at(member));
   }
   row.expected = builder_.moved_value(Value::object(std::move(request)));

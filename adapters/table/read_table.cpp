@@ -127,7 +127,7 @@ std::string TableReader::way_on(std::size_t line) {
   for (std::size_t c = 0; c < cells_.size(); ++c) {
     if (!cells_[c].text.empty()) row += " " + source_.names()[c] + "=" + shortened(cells_[c].text, kRowBytesMax / 3);
   }
-  std::replace_if(row.begin(), row.end(), [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
+  std::ranges::replace_if(row, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
   return "\n  your row:     " + shortened(row, kRowBytesMax) + "\n  a native line: " + std::string(format_samples().front().text) + "\n  " +
          std::string(kAboutConverters);
 }
@@ -139,8 +139,8 @@ std::string TableReader::prepare() {
   if (!calls_) find_presence_flag();
   unknown_ = columns_.unknown();
   if (calls_) find_members();
-  std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(parts_of_scans_),
-               [&](std::size_t c) { return names_.part_of_scan(columns_[c].name).has_value(); });
+  std::ranges::copy_if(unknown_, std::back_inserter(parts_of_scans_),
+                       [&](std::size_t c) { return names_.part_of_scan(columns_[c].name).has_value(); });
   keys_are_strings_ = !parts_of_scans_.empty() && names_.spelling_of(columns_[Field::key].name) == names::Spelling::exact;
   find_other_columns();
   foresee_object();
@@ -280,7 +280,7 @@ void TableReader::join_days() {
     if (!columns_[c].used && columns_[c].filled == columns_.rows() && all(c, is_day)) days.push_back(c);
   }
   if (days.empty() || (days.size() > 1 && days.size() != times.size())) return;
-  std::sort(times.begin(), times.end());
+  std::ranges::sort(times);
   for (std::size_t i = 0; i < times.size(); ++i) joins_.push_back({days[days.size() == 1 ? 0 : i], times[i], ' '});
   for (const std::size_t day : days) columns_.use(day);
 }
@@ -321,10 +321,9 @@ std::string TableReader::look_at_times() {
   if (spans_) fields = {columns_.has(Field::call) ? Field::call : Field::response};
   if (fields.empty()) return {};
   const bool same_units = columns_[fields.front()].unit == columns_[fields.back()].unit;
-  if (same_units && !spans_ && std::all_of(fields.begin(), fields.end(), [&](Field field) { return columns_[field].whole_numbers; }))
+  if (same_units && !spans_ && std::ranges::all_of(fields, [&](Field field) { return columns_[field].whole_numbers; }))
     return times_.settle();
-  if (!spans_ && joins_.empty() &&
-      std::all_of(fields.begin(), fields.end(), [&](Field field) { return columns_[field].has_uniform_dates(); })) {
+  if (!spans_ && joins_.empty() && std::ranges::all_of(fields, [&](Field field) { return columns_[field].has_uniform_dates(); })) {
     for (const Field field : fields) times_.look(columns_[field].words.front());  // the other dates would add nothing
     return times_.settle();
   }
@@ -383,7 +382,7 @@ std::string TableReader::look_at_durations() {
 
 bool TableReader::needs_values() const {
   const std::vector<std::string>& words = columns_[Field::op].words;
-  return std::any_of(words.begin(), words.end(), [&](const std::string& word) {
+  return std::ranges::any_of(words, [&](const std::string& word) {
     const std::optional<Kind> kind = names_.operation(word);
     return !kind || (*kind != Kind::acquire && *kind != Kind::release && *kind != Kind::add);
   });
@@ -394,14 +393,14 @@ std::string TableReader::look_for_keys() const {
   if (columns_.has(Field::key)) return {};
   if (!columns_.has(Field::value) && needs_values()) {
     std::vector<std::size_t> open;
-    std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(open),
-                 [&](std::size_t c) { return !names_.field(columns_[c].name) && !names_.part_of_scan(columns_[c].name); });
+    std::ranges::copy_if(unknown_, std::back_inserter(open),
+                         [&](std::size_t c) { return !names_.field(columns_[c].name) && !names_.part_of_scan(columns_[c].name); });
     if (open.size() < 2) return {};  // that is where the values are
     return "found no columns for the key and the value; the other columns are " + columns_.with_values(open) + "." +
            columns_.ask_for({Field::key, Field::value}, open) + choice("To skip an irrelevant column, add ignore=COLUMN");
   }
   std::vector<std::size_t> suspects;
-  std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(suspects), [&](std::size_t c) {
+  std::ranges::copy_if(unknown_, std::back_inserter(suspects), [&](std::size_t c) {
     const Column& column = columns_[c];
     const bool all_rows = column.filled >= columns_[Field::op].filled, several = column.more || column.words.size() > 1;
     return all_rows && several && column.repeats && !names_.field(column.name) && !names_.part_of_scan(column.name);
@@ -440,13 +439,13 @@ void TableReader::add_events() {
   }
   std::erase_if(moments, [](const Moment& moment) { return moment.time == nullptr; });
   const auto earlier = [](const Moment& a, const Moment& b) { return *a.time != *b.time ? *a.time < *b.time : a.position < b.position; };
-  if (!std::is_sorted(moments.begin(), moments.end(), earlier)) std::sort(moments.begin(), moments.end(), earlier);
+  if (!std::ranges::is_sorted(moments, earlier)) std::ranges::sort(moments, earlier);
   // If times go back, as in joined logs, the order of the rows may say nothing about two processes' events at one time.
   const auto ties = options_.columns.find("ties");
   const auto in_file = [](const Moment& a, const Moment& b) { return a.position < b.position; };
   if (ties != options_.columns.end()) {
     if (ties->second == "concurrent") moments.clear();
-  } else if (!std::is_sorted(moments.begin(), moments.end(), in_file)) {
+  } else if (!std::ranges::is_sorted(moments, in_file)) {
     bool both_kinds = false, two_processes = false;  // at the current time
     for (std::size_t i = 1; i < moments.size() && !(both_kinds && two_processes); ++i) {
       const Moment &before = moments[i - 1], &moment = moments[i];
@@ -532,7 +531,7 @@ void TableReader::look_at_object() {
     errors_.push_back({0, only_reads_message(fresh_)});
   const std::vector<std::string>& words = columns_[Field::op].words;
   const auto mapped = [&](const std::string& word) { return names_.maps_operation(word); };
-  if (builder_.header().object != Object::stack || !columns_.has(Field::key) || std::any_of(words.begin(), words.end(), mapped) ||
+  if (builder_.header().object != Object::stack || !columns_.has(Field::key) || std::ranges::any_of(words, mapped) ||
       !names::plain_word(columns_[Field::key].name).starts_with("queue"))
     return;
   errors_.push_back({0, "found push and pop, which are stack operations, but the key column is named " + shown(columns_[Field::key].name) +

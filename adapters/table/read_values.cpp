@@ -121,8 +121,7 @@ std::string TableReader::read_found(Operation& row, Field answer) {
   if (row.value <= kNull || array_ || (place_in_table(row.value) < stored_.size() && stored_[place_in_table(row.value)])) return {};
   const auto explains = [&](const WordRule* rule) { return rule->word == text; };
   const bool is_joined = absent_.as_string() != nullptr && text.size() > 40;  // from many appends
-  if (!given(answer) || outcome(text) || is_joined || names_.has_only_answers() || std::any_of(said_.begin(), said_.end(), explains))
-    return {};
+  if (!given(answer) || outcome(text) || is_joined || names_.has_only_answers() || std::ranges::any_of(said_, explains)) return {};
   const std::string_view first_word = text.substr(0, text.find(' '));
   const bool is_code = absent_.is_null() && first_word.size() > 3 &&
                        first_word.find_first_not_of("-_ABCDEFGHIJKLMNOPQRSTUVWXYZ") == std::string_view::npos;  // NOSCRIPT

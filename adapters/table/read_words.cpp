@@ -87,9 +87,9 @@ bool TableReader::doubt(Operation& row, std::size_t column, Doubt::Place place, 
 
   const std::string_view word = cells_[column].text;
   std::vector<Doubt>& known = doubts_[{column, place, is_evidence(facts)}];
-  auto found = std::find_if(known.begin(), known.end(), [&](const Doubt& one) { return one.word == word; });
+  auto found = std::ranges::find_if(known, [&](const Doubt& one) { return one.word == word; });
   const bool is_rest = known.size() >= kFewWords || word.size() > kTypedBytesMax || word.find_first_of("\r\n") != std::string_view::npos;
-  if (found == known.end() && is_rest) found = std::find_if(known.begin(), known.end(), [](const Doubt& one) { return one.is_rest; });
+  if (found == known.end() && is_rest) found = std::ranges::find_if(known, [](const Doubt& one) { return one.is_rest; });
   if (found == known.end()) found = known.insert(found, {place, columns_[column].name, std::string(word), is_rest, false, line_});
   if (is_empty ? found->meanings.contains(Doubt::Meaning::fail) : !is_read && found->rows != 0 && found->only_empty_reads)
     facts |= fact::shared_word;
@@ -130,7 +130,7 @@ std::optional<Facts> TableReader::facts_of_other(const OtherColumn& other) const
   if (other.counts_effects && word.front() >= '1' && word.front() <= '9') return std::nullopt;
   if (is_success(word) || (column.levels && names::level_of(word))) return std::nullopt;
   if (other.counts_effects && word == "0") return fact::no_effect;
-  const bool is_exception = column.filled < columns_.rows() || std::any_of(column.words.begin(), column.words.end(), is_success);
+  const bool is_exception = column.filled < columns_.rows() || std::ranges::any_of(column.words, is_success);
   const bool is_code = is_exception && (other.holds_codes || (is_true && names::hints_at_error(column.name)));
   return facts_of_text(word, is_exception || other.holds_codes) | (is_code ? Facts{fact::is_error_code} : 0);
 }

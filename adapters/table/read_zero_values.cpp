@@ -63,10 +63,9 @@ bool TableReader::may_have_zero_values(const Value& initial) const {
   const auto omits_false = [&](std::size_t c) { return is_only_ever_true(columns_[c]) && columns_[c].filled < columns_.rows(); };
   const std::vector<std::string>& operations = columns_[Field::op].words;
   const auto deletes = [&](const std::string& word) { return name_in_rules(names_.operation(word).value_or(Kind::read)) == "delete"; };
-  if (initial == Value("") || initial == Value(0) || std::any_of(unknown_.begin(), unknown_.end(), omits_false)) return true;
+  if (initial == Value("") || initial == Value(0) || std::ranges::any_of(unknown_, omits_false)) return true;
   if (has_zero_everywhere(Field::expected) || columns_[Field::success].filled == columns_.rows()) return true;
-  if (has_zero_everywhere(Field::value) && (columns_.has(Field::result) || std::any_of(operations.begin(), operations.end(), deletes)))
-    return true;
+  if (has_zero_everywhere(Field::value) && (columns_.has(Field::result) || std::ranges::any_of(operations, deletes))) return true;
   return columns_[Field::value].has_empty_string || columns_[Field::result].has_empty_string ||
          is_only_ever_true(columns_[Field::success]) || is_only_ever_true(columns_[Field::result]);
 }

@@ -55,7 +55,7 @@ std::string TableReader::read_and_save_ending(Operation& row, std::size_t positi
 bool TableReader::prepare_to_reinterpret(const History& history) {
   const auto is_in_results = [](const auto& entry) { return !entry.second.empty() && entry.second.front().is_in_results(); };
   if (!saved_ || history.has_scans()) return false;
-  if (doubts_a_result_ || std::any_of(doubts_.begin(), doubts_.end(), is_in_results)) return false;
+  if (doubts_a_result_ || std::ranges::any_of(doubts_, is_in_results)) return false;
   options_.text_owner = nullptr;
   options_.rereading = nullptr;
   operations_ = std::vector<Operation>();

@@ -60,7 +60,7 @@ Result<Rules, std::string> rules_of(const ReadOptions& options, const std::vecto
       } else if (!operation.empty()) {
         if (!options.object && !std::string_view(" key value expected success result version ").contains(" " + meaning + " "))
           return refuse("expected key, value, expected, success, result, version, ok, no, fail or unknown after the dot");
-        const auto column = std::find(columns.begin(), columns.end(), word);
+        const auto column = std::ranges::find(columns, word);
         if (column == columns.end()) return refuse("this entry must name a column, but the file has no column " + shown(word));
         if (word != words) return refuse("this entry may appear only once");
         rules.fields.push_back({operation, meaning, static_cast<std::size_t>(column - columns.begin())});

@@ -50,7 +50,7 @@ void SkippedLines::add(std::size_t line, std::string_view text) {
       return field(at) == Field::key || behind.starts_with('=') || behind.starts_with("\":");
     };
     if (i + 2 < words.size() && is_name(i + 1)) suspect(words[i + 2]);
-    if (i > 0 && field(i - 1) == Field::op && std::any_of(words.begin(), words.end(), names_process)) suspect("");
+    if (i > 0 && field(i - 1) == Field::op && std::ranges::any_of(words, names_process)) suspect("");
   }
 }
 

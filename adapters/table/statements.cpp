@@ -119,8 +119,7 @@ std::string Statements::end(Boundary boundary, const Operation& statement, std::
   }
   if (!name.empty() && !transaction->name.empty() && name != transaction->name)
     return "found the end of transaction " + shown(name) + "; expected the end of " + shown(transaction->name);
-  const auto not_ok =
-      std::find_if(transaction->rows.begin(), transaction->rows.end(), [](const Operation& row) { return row.status != Status::ok; });
+  const auto not_ok = std::ranges::find_if(transaction->rows, [](const Operation& row) { return row.status != Status::ok; });
   if (commits && statement.status == Status::ok && not_ok != transaction->rows.end()) {
     return "found a commit after the statement " + in_line(*not_ok) +
            ", which did not succeed. If your database undoes only the failed statement, remove that statement's row; if it aborts the "
@@ -145,7 +144,7 @@ void Statements::finish(HistoryBuilder& builder, Commits commits) {
     if (transaction.is_plain || rows.empty()) continue;
 
     const auto has_first_status = [&](const Operation& row) { return row.status == rows.front().status; };
-    const bool rows_tell = commits != Commits::logged && !transaction.has_begin && std::all_of(rows.begin(), rows.end(), has_first_status);
+    const bool rows_tell = commits != Commits::logged && !transaction.has_begin && std::ranges::all_of(rows, has_first_status);
     const Status status = transaction.end.value_or(rows_tell ? rows.front().status : Status::unknown);
     if (!transaction.end && !rows_tell && without_end.empty()) without_end = in_line(rows.front());
     if (!transaction.end && status == Status::ok && rows.front().call != rows.back().call) lacks_commits = true;

@@ -122,7 +122,7 @@ std::optional<std::string> without_thousands(std::string_view text, char& betwee
     if (groups != 0 ? in_group != 3 : in_group == 0 || in_group > 3) return std::nullopt;
     if (between != '\0' && sign != between && (sign == '.' || sign == ',')) {
       const std::string_view decimals = text.substr(at + 1);
-      if (decimals.empty() || !std::all_of(decimals.begin(), decimals.end(), is_digit)) return std::nullopt;
+      if (decimals.empty() || !std::ranges::all_of(decimals, is_digit)) return std::nullopt;
       return digits + "." + std::string(decimals);
     }
     if ((between != '\0' && sign != between) || !std::string_view(".,' ").contains(sign)) return std::nullopt;
@@ -211,7 +211,7 @@ int month_called(std::string_view word) {
                                                      "july",    "august",   "september", "october", "november", "december"};
   const std::string name = names::plain_word(word);
   if (name.size() < 3) return 0;
-  const auto found = std::find_if(kMonths.begin(), kMonths.end(), [&](std::string_view month) { return month.starts_with(name); });
+  const auto found = std::ranges::find_if(kMonths, [&](std::string_view month) { return month.starts_with(name); });
   return found == kMonths.end() ? 0 : static_cast<int>(found - kMonths.begin()) + 1;
 }
 
@@ -585,7 +585,7 @@ std::optional<Time> Times::of(std::string_view text, std::optional<int> unit) co
     }
     std::string whole;
     if (thousands_ == '.' || thousands_ == ',') {
-      std::copy_if(text.begin(), text.end(), std::back_inserter(whole), [&](char c) { return c != thousands_; });
+      std::ranges::copy_if(text, std::back_inserter(whole), [&](char c) { return c != thousands_; });
       text = whole;
     }
     const std::optional<Decimal> number = number_of(text, unit);

@@ -33,7 +33,7 @@ void WriteResults::add(std::string_view operation, Sort sort, std::string_view t
   if (sort != Sort::null && sort != Sort::other) return;
   const bool is_number = text.find_first_not_of("0123456789", text.starts_with('-') ? 1 : 0) == std::string_view::npos;
   const bool is_prose = names::is_message(text) || (operation == "commit" && text.contains(' '));
-  const bool is_id = !is_number && !is_prose && std::any_of(text.begin(), text.end(), is_digit) && !text.ends_with(" 0");  // not UPDATE 0
+  const bool is_id = !is_number && !is_prose && std::ranges::any_of(text, is_digit) && !text.ends_with(" 0");  // not UPDATE 0
   if (is_id) results.has_ok = true;
   Lines& lines = sort == Sort::null ? results.nulls : is_number ? results.numbers : results.words;
   if (!is_id && lines.size() <= kCodesMax) lines.emplace(text, line);

@@ -24,7 +24,7 @@ namespace {
 /// Returns a copy in which only the marked keys have versions.
 History with_versions_of_keys(const History& history, const std::vector<bool>& keeps_versions) {
   Header header = history.header();
-  if (std::find(keeps_versions.begin(), keeps_versions.end(), true) == keeps_versions.end()) header.version_texts = {};
+  if (!std::ranges::contains(keeps_versions, true)) header.version_texts = {};
   std::size_t next = 0;
   const auto copy = [&](Operation& row, HistoryBuilder& builder) {
     row.value = builder.value(history.value_at(row.value));

@@ -43,7 +43,7 @@ class KeyCounter {
       if (earlier_in_program(history_, last, op)) last = op;
       if (suspects.size() > kSuspectsMax) suspects.erase(std::prev(suspects.end()));
     }
-    const auto found = std::find_if(suspects.begin(), suspects.end(), [&](const auto& suspect) { return shows_restart(suspect.second); });
+    const auto found = std::ranges::find_if(suspects, [&](const auto& suspect) { return shows_restart(suspect.second); });
     return found == suspects.end() ? kNoOp : found->second;
   }
 

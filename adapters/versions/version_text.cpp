@@ -50,7 +50,7 @@ std::optional<VersionNumber> exact_number(std::string_view text) {
   const std::size_t point = std::min(text.find_first_of(".,"), letter);
   const std::string_view decimals = point < letter ? text.substr(point + 1, letter - point - 1) : "";
   std::string digits = std::string(text.substr(0, point)) + std::string(decimals);
-  if (digits.empty() || !std::all_of(digits.begin(), digits.end(), is_digit)) return std::nullopt;
+  if (digits.empty() || !std::ranges::all_of(digits, is_digit)) return std::nullopt;
   if (exponent > kExponentMax || exponent < -kExponentMax) return std::nullopt;
   if (point <= 3 && decimals.size() == 3 && text[point] == ',' && letter == text.size()) return std::nullopt;
 
@@ -71,7 +71,7 @@ std::optional<VersionNumber> exact_number(std::string_view text) {
 bool has_too_many_digits(std::string_view text, bool is_date) {
   if (!is_date) return std::count_if(text.begin(), text.end(), is_digit) > 18;
   const std::string_view fraction = text.substr(std::min(text.find_last_of(".,"), text.size() - 1) + 1);
-  return std::find_if_not(fraction.begin(), fraction.end(), is_digit) - fraction.begin() > 9;
+  return std::ranges::find_if_not(fraction, is_digit) - fraction.begin() > 9;
 }
 
 void lose_version(Header& header, std::size_t line, const std::string& why) {
@@ -108,8 +108,7 @@ class VersionSettler {
       return lose(*dotted, ", which may be a decimal or a pair of counters; combine a pair into one integer, such as term * 10^9 + index");
     if (keeps_notation_ || !keep_integers()) rank();
     builder_.set_versions(std::move(versions_));
-    const auto rounded =
-        std::find_if(written_.begin(), written_.end(), [](const WrittenVersion& one) { return one.number && one.number->may_be_rounded; });
+    const auto rounded = std::ranges::find_if(written_, [](const WrittenVersion& one) { return one.number && one.number->may_be_rounded; });
     if (rounded == written_.end()) return;
     add_note(builder_.header(), {"rounded-versions", about_rounding(rounded->text)});
     reject_merged_versions(builder_);
@@ -160,11 +159,11 @@ class VersionSettler {
   /// Returns the first version that cannot be read, or null.
   const WrittenVersion* read_numbers() {
     for (WrittenVersion& one : written_) one.number = exact_number(one.text);
-    const auto not_plain = std::find_if(written_.begin(), written_.end(), [](const WrittenVersion& one) { return !one.number; });
+    const auto not_plain = std::ranges::find_if(written_, [](const WrittenVersion& one) { return !one.number; });
     const bool are_plain = not_plain == written_.end();
-    keeps_notation_ = std::any_of(written_.begin(), written_.end(), [](const WrittenVersion& one) { return is_hexadecimal(one.text); });
+    keeps_notation_ = std::ranges::any_of(written_, [](const WrittenVersion& one) { return is_hexadecimal(one.text); });
     const auto is_large = [](const WrittenVersion& one) { return one.number->whole.size() > 3; };  // otherwise 1.234 may follow 987
-    if (are_plain && (keeps_notation_ || std::any_of(written_.begin(), written_.end(), is_large))) return nullptr;
+    if (are_plain && (keeps_notation_ || std::ranges::any_of(written_, is_large))) return nullptr;
     // Dates and thousands separators are read like times, whose meaning depends on all of them together.
     table::Times times;
     for (const WrittenVersion& one : written_) {
@@ -189,9 +188,8 @@ class VersionSettler {
     for (const WrittenVersion& one : written_) {
       if (one.text.find('.') + 2 == one.text.size() && !one.number->fraction.empty()) with_one_decimal.insert(one.number->whole);
     }
-    const auto ten = std::find_if(written_.begin(), written_.end(), [&](const WrittenVersion& one) {
-      return one.text.ends_with(".10") && with_one_decimal.contains(one.number->whole);
-    });
+    const auto ten = std::ranges::find_if(
+        written_, [&](const WrittenVersion& one) { return one.text.ends_with(".10") && with_one_decimal.contains(one.number->whole); });
     return ten != written_.end() ? &*ten : nullptr;
   }
 
@@ -205,7 +203,7 @@ class VersionSettler {
   void rank() {
     std::vector<const WrittenVersion*> sorted;
     for (const WrittenVersion& one : written_) sorted.push_back(&one);
-    std::stable_sort(sorted.begin(), sorted.end(), [](const auto* a, const auto* b) { return a->number->order() < b->number->order(); });
+    std::ranges::stable_sort(sorted, [](const auto* a, const auto* b) { return a->number->order() < b->number->order(); });
     const auto texts = std::make_shared<std::vector<std::string>>();
     const VersionNumber zero;  // it keeps the version 0, which means "not found"
     const VersionNumber* previous = &zero;

@@ -89,7 +89,7 @@ bool fast_json::parse(std::string_view text, Element& root) {
   thread_local simdjson::dom::parser parser;
   thread_local std::string padded;
   if (padded.size() < text.size() + simdjson::SIMDJSON_PADDING) padded.resize(text.size() + simdjson::SIMDJSON_PADDING);
-  *std::copy(text.begin(), text.end(), padded.begin()) = ' ';
+  *std::ranges::copy(text, padded.begin()).out = ' ';
   open_members().clear();
   return parser.parse(padded.data(), text.size(), false).get(root) == simdjson::SUCCESS;
 }

@@ -13,7 +13,7 @@ namespace clio {
 [[nodiscard]] constexpr bool continues_identifier(char c) { return begins_identifier(c) || is_digit(c); }
 
 [[nodiscard]] inline bool is_identifier(std::string_view text) {
-  return !text.empty() && begins_identifier(text.front()) && std::all_of(text.begin(), text.end(), continues_identifier);
+  return !text.empty() && begins_identifier(text.front()) && std::ranges::all_of(text, continues_identifier);
 }
 
 /// Removes spaces, tabs and carriage returns from both ends.

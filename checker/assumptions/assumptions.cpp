@@ -98,7 +98,7 @@ Assumptions::Assumptions(const BaseRelations& relations, const CheckOptions& opt
       versions_(history_, recheck_) {}
 
 bool Assumptions::concern(const Verdict& verdict) const {
-  return std::any_of(std::begin(kRows), std::end(kRows), [&](const Row& row) { return row.concerns(history_, verdict); });
+  return std::ranges::any_of(kRows, [&](const Row& row) { return row.concerns(history_, verdict); });
 }
 
 std::optional<Alternative> Assumptions::alternative_to(const Verdict& verdict, const Row& row) {

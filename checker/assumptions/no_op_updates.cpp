@@ -46,7 +46,7 @@ SubHistory with_optional_updates(const History& history, const std::vector<OpId>
   const auto copy = [&](Operation& row, HistoryBuilder& builder) {
     row.value = builder.value(history.value_at(row.value));
     row.expected = builder.value(history.value_at(row.expected));
-    if (!std::binary_search(no_ops.begin(), no_ops.end(), *next++)) return;
+    if (!std::ranges::binary_search(no_ops, *next++)) return;
     row.status = Status::unknown;
     row.version = std::nullopt;
   };
@@ -65,7 +65,7 @@ std::vector<OpId> operations_on_keys_of(const History& history, const std::vecto
 Verdict with_more_operations(Verdict violation, const std::vector<OpId>& more) {
   Counterexample& counterexample = *violation.counterexample;
   std::vector<OpId> all;
-  std::set_union(counterexample.operations.begin(), counterexample.operations.end(), more.begin(), more.end(), std::back_inserter(all));
+  std::ranges::set_union(counterexample.operations, more, std::back_inserter(all));
   if (all.size() == counterexample.operations.size()) return violation;
   counterexample.operations = std::move(all);
   counterexample.minimal = false;
@@ -93,8 +93,8 @@ bool may_borrow_version(const History& history, OpId update) {
     return history.key(op) == history.key(update) && of_update(history, op) < history.version(update) ? of_update(history, op)
                                                                                                       : std::nullopt;
   };
-  const OpId previous = *std::max_element(all.begin(), all.end(), [&](OpId a, OpId b) { return earlier_version(a) < earlier_version(b); });
-  return std::any_of(all.begin(), all.end(), [&](OpId op) {
+  const OpId previous = *std::ranges::max_element(all, [&](OpId a, OpId b) { return earlier_version(a) < earlier_version(b); });
+  return std::ranges::any_of(all, [&](OpId op) {
     if (history.status(op) == Status::fail || !updates_other_key(op) || of_update(history, op)) return false;
     return !surely_precedes(history, update, op) && !(earlier_version(previous) && surely_precedes(history, op, previous));
   });
@@ -198,7 +198,7 @@ std::optional<Verdict> VersionChecks::with_optional_no_ops(const Verdict& violat
     if (!relaxed.counterexample) return std::nullopt;
     const std::vector<OpId> remaining = in_whole(part, relaxed.counterexample->operations);
     no_ops = possible_no_ops(remaining);
-    if (std::none_of(no_ops.begin(), no_ops.end(), has_other_value)) return with_more_operations(violation, remaining);
+    if (std::ranges::none_of(no_ops, has_other_value)) return with_more_operations(violation, remaining);
   }
 }
 
@@ -224,7 +224,7 @@ std::optional<Alternative> VersionChecks::with_restarts(const Verdict& violation
 
 std::optional<Alternative> VersionChecks::with_own_versions(const Verdict& violation) {
   const std::vector<OpId>& operations = violation.counterexample->operations;
-  const auto read = std::find_if(operations.begin(), operations.end(), [&](OpId op) { return may_have_own_version(history_, op); });
+  const auto read = std::ranges::find_if(operations, [&](OpId op) { return may_have_own_version(history_, op); });
   if (read == operations.end()) return std::nullopt;
   return without_read_versions(violation,
                                "whether a read" + such_as(history_, *read) + " reports the version that its own transaction created");

@@ -5,6 +5,7 @@
 #include "checker/assumptions/restarts.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "checker/history/parts.hpp"
 #include "checker/history/versions.hpp"
@@ -30,9 +31,9 @@ bool may_count_and_restart(const History& history, const KeyLives& key) {
   const int counts_before = history.initial(history.key(key.deletes.front())) == kNull ? 0 : 1;
   if (counts_before + std::count_if(key.puts.begin(), key.puts.end(), may_be_first) < 2) return false;
   const auto is_older = [&](OpId a, OpId b) { return of_update(history, a) < of_update(history, b); };
-  const OpId newest = *std::max_element(key.puts.begin(), key.puts.end(), is_older);
+  const OpId newest = *std::ranges::max_element(key.puts, is_older);
   const auto precedes_newest = [&](OpId op) { return history.status(op) == Status::ok && surely_precedes(history, op, newest); };
-  const auto deleted = std::find_if(key.deletes.rbegin(), key.deletes.rend(), precedes_newest);
+  const auto deleted = std::ranges::find_if(std::views::reverse(key.deletes), precedes_newest);
   if (deleted == key.deletes.rend()) return true;
   return of_update(history, newest) <=
          std::count_if(key.puts.begin(), key.puts.end(), [&](OpId put) { return !surely_precedes(history, put, *deleted); });
@@ -65,9 +66,9 @@ std::vector<bool> keys_that_may_restart(const History& history) {
 OpId first_after_restart(const History& history, const std::vector<bool>& may_restart, std::span<const OpId> operations) {
   std::vector<OpId> deletes = all_operations(history);
   std::erase_if(deletes, [&](OpId op) { return !may_restart[index(history.key(op))] || !may_delete(history, op); });
-  const auto found = std::find_if(operations.begin(), operations.end(), [&](OpId op) {
+  const auto found = std::ranges::find_if(operations, [&](OpId op) {
     const auto may_precede = [&](OpId other) { return history.key(other) == history.key(op) && !surely_precedes(history, op, other); };
-    return may_restart[index(history.key(op))] && history.version(op) && std::any_of(deletes.begin(), deletes.end(), may_precede);
+    return may_restart[index(history.key(op))] && history.version(op) && std::ranges::any_of(deletes, may_precede);
   });
   return found == operations.end() ? kNoOp : *found;
 }

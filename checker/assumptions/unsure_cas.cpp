@@ -43,7 +43,7 @@ bool may_hide_a_source(const History& history, std::span<const OpId> operations,
     const OpId write = id_at<OpId>(i);
     if (!tries_to_update(history, write) || history.key(write) != history.key(cas) || history.value(write) == history.expected(cas))
       continue;
-    if (std::any_of(operations.begin(), operations.end(), [&](OpId op) { return may_read_from(history, op, write); })) return true;
+    if (std::ranges::any_of(operations, [&](OpId op) { return may_read_from(history, op, write); })) return true;
   }
   return false;
 }
@@ -66,9 +66,9 @@ std::optional<Alternative> with_failed_cas(const History& history, const Verdict
     const auto writes_beside_it = [&](OpId op) {
       return op != cas && history.transaction(op) == history.transaction(cas) && tries_to_update(history, op);
     };
-    return std::any_of(operations.begin(), operations.end(), writes_beside_it) && !has_surely_written(history, operations, cas);
+    return std::ranges::any_of(operations, writes_beside_it) && !has_surely_written(history, operations, cas);
   };
-  if (std::none_of(operations.begin(), operations.end(), is_unsure) && !has_hidden_source(history, operations)) return std::nullopt;
+  if (std::ranges::none_of(operations, is_unsure) && !has_hidden_source(history, operations)) return std::nullopt;
   return Alternative{
       .doubt =
           "a timed-out transaction contains a compare-and-set, and the model is violated if that operation succeeded. If you know "

@@ -37,7 +37,7 @@ OpId cas_from_nowhere(const BaseRelations& relations) {
     const auto may_be_found = [&](CellId cell) {
       const auto in_time = [&](OpId write) { return write != cas && !is_in_the_future(relations, write, cas); };
       const auto writers = relations.writers(cell);
-      return relations.is_initial(cell) || std::any_of(writers.begin(), writers.end(), in_time);
+      return relations.is_initial(cell) || std::ranges::any_of(writers, in_time);
     };
     if (history.success(cas)) return !may_be_found(relations.read_cell(cas));
     const KeyId key = history.key(cas);

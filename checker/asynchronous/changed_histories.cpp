@@ -105,7 +105,7 @@ Edits unknown_updates(const History& history) {
 History with_earlier_reads(const History& history, Time bound) {
   if (bound == 0) return changed_view(history, {}, history.header().clock_uncertainty);
   std::vector<Time> calls(history.columns().call.all().begin(), history.columns().call.all().end());
-  const Time first = calls.empty() ? 0 : *std::min_element(calls.begin(), calls.end());  // nothing returns before it
+  const Time first = calls.empty() ? 0 : *std::ranges::min_element(calls);  // nothing returns before it
   for (std::size_t i = 0; i < calls.size(); ++i) {
     if (!is_read(history, id_at<OpId>(i))) continue;
     const std::uint64_t room = static_cast<std::uint64_t>(calls[i]) - static_cast<std::uint64_t>(first);
@@ -124,11 +124,9 @@ History settled_history(const History& history, std::span<const OpId> final_read
     std::optional<Time>& first = first_end[index(history.key(read))];
     first = std::min(first.value_or(kNever), end(read));
   }
-  std::sort(ends.begin(), ends.end());
+  std::ranges::sort(ends);
   // Times up to the history's size are for the ok updates. After them, a time counts the final reads that have returned before it.
-  const auto rank = [&](Time time) {
-    return static_cast<Time>(history.size()) + (std::lower_bound(ends.begin(), ends.end(), time) - ends.begin());
-  };
+  const auto rank = [&](Time time) { return static_cast<Time>(history.size()) + (std::ranges::lower_bound(ends, time) - ends.begin()); };
   Edits edits(history);
   Relevance relevance(history, final_reads);
   for (std::size_t i = history.size(); i-- > 0;) {  // backwards, so that the latest of several writes stands for them
@@ -169,7 +167,7 @@ History with_reads_of(const History& history, std::span<const OpId> core) {
   std::vector<std::uint8_t> flags(history.columns().flags.all().begin(), history.columns().flags.all().end());
   for (std::size_t i = 0; i < flags.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    if (history.status(op) != Status::ok || !is_read(history, op) || std::binary_search(core.begin(), core.end(), op)) continue;
+    if (history.status(op) != Status::ok || !is_read(history, op) || std::ranges::binary_search(core, op)) continue;
     flags[i] = with_status(flags[i], Status::fail);
   }
   return changed_view(history, {.flags = std::move(flags)}, history.header().clock_uncertainty);

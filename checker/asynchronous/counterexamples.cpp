@@ -84,10 +84,10 @@ class Explainer {
         if (model != kEventual) return std::nullopt;
       }
     }
-    const auto cas = std::find_if(operations.begin(), operations.end(), [&](OpId op) { return view_.kind(op) == Kind::cas; });
+    const auto cas = std::ranges::find_if(operations, [&](OpId op) { return view_.kind(op) == Kind::cas; });
     if (model == kEventual && cas != operations.end()) return story_of_eventual(history_, std::span(&*cas, 1), {});
     if (model == kEventual) return story_of_eventual(history_, operations, blamed_.elements);
-    if (sum_only_) return story_of_impossible_sum(history_, view_, *std::find_if(operations.begin(), operations.end(), reads));
+    if (sum_only_) return story_of_impossible_sum(history_, view_, *std::ranges::find_if(operations, reads));
     return std::nullopt;
   }
 
@@ -105,8 +105,8 @@ class Explainer {
     const std::vector<OpId>& core = finding.core;
     const Object object = view_.object();
     std::vector<OpId> reads;
-    std::copy_if(core.begin(), core.end(), std::back_inserter(reads), [&](OpId op) { return is_read(view_, op); });
-    std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return view_.call(a) < view_.call(b); });
+    std::ranges::copy_if(core, std::back_inserter(reads), [&](OpId op) { return is_read(view_, op); });
+    std::ranges::stable_sort(reads, [&](OpId a, OpId b) { return view_.call(a) < view_.call(b); });
     const bool many_additions = object == Object::counter && core.size() > 2 * kFewOperations;
     if ((object == Object::set || object == Object::list) && (model == kEventual || core.size() > kFewOperations)) {
       Budget shrinking(limits_, time_.shrinking());
@@ -142,7 +142,7 @@ class Explainer {
   void explain_without_other_reads(const Finding& finding) {
     const std::vector<OpId>& core = finding.core;
     const History alone = with_reads_of(view_, core);
-    const OpId first_wrong = std::binary_search(core.begin(), core.end(), finding.first_wrong) ? finding.first_wrong : kNoOp;
+    const OpId first_wrong = std::ranges::binary_search(core, finding.first_wrong) ? finding.first_wrong : kNoOp;
     const std::optional<History> built_in = as_built_in(alone);
     if (!built_in) {
       result_ = explain(alone, kLinearizable, core, decide_by_schedule, remaining(), alone, first_wrong);
@@ -152,7 +152,7 @@ class Explainer {
     const BaseRelations relations(*built_in);
     const std::span<const OpId> on_key = relations.on_key(alone.key(core.front()));
     std::vector<OpId> all(on_key.begin(), on_key.end());
-    std::sort(all.begin(), all.end());
+    std::ranges::sort(all);
     result_ = explain(alone, kLinearizable, all, decide_by_schedule, remaining(), *built_in);
   }
 

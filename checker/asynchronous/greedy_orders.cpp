@@ -37,9 +37,9 @@ double distance_between(const Value& a, const Value& b) {
   }
   if (b.as_array() == nullptr) return 1;
   Value::Array one = a.as_array() != nullptr ? *a.as_array() : Value::Array(), other = *b.as_array(), differing;
-  std::stable_sort(one.begin(), one.end());
-  std::stable_sort(other.begin(), other.end());
-  std::set_symmetric_difference(one.begin(), one.end(), other.begin(), other.end(), std::back_inserter(differing));
+  std::ranges::stable_sort(one);
+  std::ranges::stable_sort(other);
+  std::ranges::set_symmetric_difference(one, other, std::back_inserter(differing));
   return static_cast<double>(differing.size());
 }
 
@@ -55,7 +55,7 @@ class GreedyOrders {
       if (view_.status(update) == Status::ok && !start.states.apply(update)) return {};
       (view_.status(update) == Status::ok ? start.operations : start.untaken).push_back(update);
     }
-    std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return settled(view_, a) < settled(view_, b); });
+    std::ranges::stable_sort(reads, [&](OpId a, OpId b) { return settled(view_, a) < settled(view_, b); });
     std::vector<Order> orders;
     for (std::size_t i = 0, misses = 0; i < reads.size() && misses < kMissesMax + i / 4; ++i) {
       misses += continues(orders, reads[i]) || begins(orders, start, reads[i]) ? 0 : 1;
@@ -80,16 +80,16 @@ class GreedyOrders {
     for (std::size_t k = orders.size() - std::min(orders.size(), kOpenMax); k < orders.size(); ++k) {
       nearest.emplace_back(distance_between(answer(orders[k].states, read), wanted), k);
     }
-    std::sort(nearest.begin(), nearest.end());
+    std::ranges::sort(nearest);
     nearest.resize(std::min(nearest.size(), kTriedMax));
-    return std::any_of(nearest.begin(), nearest.end(), [&](const auto& near) { return extend(orders[near.second], read, wanted); });
+    return std::ranges::any_of(nearest, [&](const auto& near) { return extend(orders[near.second], read, wanted); });
   }
 
   /// Begins a new order. A sum may only come out right if the updates are tried from another one on.
   bool begins(std::vector<Order>& orders, Order order, OpId read) {
     constexpr std::size_t kAttempts = 4;
     for (std::size_t attempt = 0; attempt < std::min(kAttempts, order.untaken.size() + 1); ++attempt) {
-      if (attempt > 0) std::rotate(order.untaken.begin(), order.untaken.begin() + 1, order.untaken.end());
+      if (attempt > 0) std::ranges::rotate(order.untaken, order.untaken.begin() + 1);
       if (!extend(order, read, view_.value_at(view_.value(read)))) continue;
       orders.push_back(std::move(order));
       return true;

@@ -65,7 +65,7 @@ class ViewQuestions {
       }
       if (certain && of_key.empty()) unread.push_back(key);
       const std::set<OpId> proved = guess_greedily(of_key, of_key.size());
-      std::copy_if(of_key.begin(), of_key.end(), std::back_inserter(reads), [&](OpId read) { return !proved.contains(read); });
+      std::ranges::copy_if(of_key, std::back_inserter(reads), [&](OpId read) { return !proved.contains(read); });
     }
     if (!unread.empty() && violated(search(with_updates({}, unread), std::nullopt))) return result_;
     if (!reads.empty() && wants_guesses()) {
@@ -97,7 +97,7 @@ class ViewQuestions {
   }
 
  private:
-  [[nodiscard]] bool swept(KeyId key) const { return std::binary_search(swept_.begin(), swept_.end(), key); }
+  [[nodiscard]] bool swept(KeyId key) const { return std::ranges::binary_search(swept_, key); }
 
   Finding sweep_all() {
     for (std::size_t k = 0; k < view_.key_count() && path_ != Path::complete; ++k) {
@@ -126,7 +126,7 @@ class ViewQuestions {
         if (view_.status(op) != Status::fail && !is_read(view_, op)) operations.push_back(op);
       }
     }
-    std::sort(operations.begin(), operations.end());
+    std::ranges::sort(operations);
     return operations;
   }
 
@@ -140,7 +140,7 @@ class ViewQuestions {
     const History& recorded = relations_.history();
     if (view_.object() != Object::user || &view_ == &recorded || path_ == Path::complete || reads.empty()) return {};
     std::vector<OpId> by_call = with_updates({}, {view_.key(reads.front())});
-    std::sort(by_call.begin(), by_call.end(), [&](OpId a, OpId b) { return earlier_in_program(recorded, a, b); });
+    std::ranges::sort(by_call, [&](OpId a, OpId b) { return earlier_in_program(recorded, a, b); });
     budget_.begin_search();
     std::vector<std::vector<OpId>> orders = greedy_orders(view_, by_call, reads, budget_);
     if (orders.size() > orders_max) return {};
@@ -148,10 +148,9 @@ class ViewQuestions {
     for (std::vector<OpId>& order : orders) {
       stop_if_spent_now(&budget_);
       std::vector<OpId> its_reads;
-      std::copy_if(order.begin(), order.end(), std::back_inserter(its_reads), [&](OpId op) { return is_read(view_, op); });
+      std::ranges::copy_if(order, std::back_inserter(its_reads), [&](OpId op) { return is_read(view_, op); });
       const SubHistory part = bare_part(view_, with_updates(its_reads));
-      for (OpId& op : order)
-        op = id_at<OpId>(static_cast<std::size_t>(std::lower_bound(part.origin.begin(), part.origin.end(), op) - part.origin.begin()));
+      for (OpId& op : order) op = id_at<OpId>(static_cast<std::size_t>(std::ranges::lower_bound(part.origin, op) - part.origin.begin()));
       require_valid(proofs_.check(part, order));
       proved.insert(its_reads.begin(), its_reads.end());
       add_names(result_.engine, "greedy orders");
@@ -181,7 +180,7 @@ class ViewQuestions {
 
   bool violated_alone(std::span<const OpId> reads) {
     const auto same_key = [&](OpId a, OpId b) { return view_.key(a) == view_.key(b); };
-    const bool alone = std::adjacent_find(reads.begin(), reads.end(), same_key) == reads.end();
+    const bool alone = std::ranges::adjacent_find(reads, same_key) == reads.end();
     Finding finding = search(with_updates(reads), alone ? std::nullopt : std::optional(Effort::brief));
     const auto blamed = std::count_if(finding.core.begin(), finding.core.end(), [&](OpId op) { return is_read(view_, op); });
     if (alone || finding.answer == Answer::satisfied || (finding.answer == Answer::violated && blamed <= 1)) {

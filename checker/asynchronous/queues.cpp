@@ -63,7 +63,7 @@ std::optional<Counterexample> violation_of_queues(const BaseRelations& relations
     core = core_of_queue(history, relations.on_key(id_at<KeyId>(k)), drain_of[k]);
   CLIO_ASSERT(validate::queues_lose_nothing(history, drains) == core.empty());
   if (core.empty()) return std::nullopt;
-  std::sort(core.begin(), core.end());
+  std::ranges::sort(core);
   Counterexample counterexample{.operations = std::move(core), .validated = true};
   counterexample.minimal = counterexample.operations.size() <= 2;
   if (!counterexample.minimal)

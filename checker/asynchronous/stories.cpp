@@ -6,6 +6,7 @@
 #include <iterator>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <vector>
 
 #include "checker/asynchronous/subset_sum.hpp"
@@ -48,8 +49,9 @@ SumRange range_of(const History& history, KeyId key, const auto& certain, const 
 /// The ok reads and dequeues among the operations.
 std::vector<OpId> answers_among(const History& history, std::span<const OpId> operations) {
   std::vector<OpId> reads;
-  std::copy_if(operations.begin(), operations.end(), std::back_inserter(reads),
-               [&](OpId op) { return history.status(op) == Status::ok && (is_read(history, op) || history.kind(op) == Kind::dequeue); });
+  std::ranges::copy_if(operations, std::back_inserter(reads), [&](OpId op) {
+    return history.status(op) == Status::ok && (is_read(history, op) || history.kind(op) == Kind::dequeue);
+  });
   return reads;
 }
 
@@ -84,7 +86,7 @@ class EventualTeller : KeyTeller {
   }
 
  private:
-  [[nodiscard]] bool is_final(OpId read) const { return std::binary_search(finals_.begin(), finals_.end(), read); }
+  [[nodiscard]] bool is_final(OpId read) const { return std::ranges::binary_search(finals_, read); }
   [[nodiscard]] Value value_of(OpId op) const { return history_.value_at(value(op)); }
   [[nodiscard]] bool puts(OpId op) const { return sets_register(history_, op) || kind(op) == Kind::enqueue; }
   [[nodiscard]] bool reads_all(OpId op) const {
@@ -115,7 +117,7 @@ class EventualTeller : KeyTeller {
 
   /// A final read of a register that lacks an acknowledged write of the counterexample.
   [[nodiscard]] std::optional<Story> lost(OpId read) const {
-    const auto write = std::find_if(core_.begin(), core_.end(), [&](OpId op) { return puts(op) && ok(op); });
+    const auto write = std::ranges::find_if(core_, [&](OpId op) { return puts(op) && ok(op); });
     if (!is_final(read) || write == core_.end()) return std::nullopt;
     const std::string change = kind(*write) == Kind::erase ? " had deleted the key" : " had written " + words_.written(*write);
     Story story = make_story(Anomaly::lost_write,
@@ -125,7 +127,7 @@ class EventualTeller : KeyTeller {
       const bool finds = kind(op) == Kind::read || (kind(op) == Kind::cas && !is_failed_cas(history_, op));
       return finds && ok(op) && observed_value(history_, op) == value(*write);
     });
-    const auto last = std::max_element(sights.begin(), sights.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
+    const auto last = std::ranges::max_element(sights, [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
     if (last == sights.end()) {
       story.remarks = {"No read ever showed that update."};
     } else if (*last != *write) {
@@ -141,17 +143,16 @@ class EventualTeller : KeyTeller {
     if (!reads_all(read)) return words_.did(read);
     Value::Array shown;
     std::copy_if(shown_by(history_, read).begin(), shown_by(history_, read).end(), std::back_inserter(shown),
-                 [&](const Value& one) { return std::binary_search(elements_.begin(), elements_.end(), one); });
-    if (history_.object() == Object::set) std::sort(shown.begin(), shown.end());
+                 [&](const Value& one) { return std::ranges::binary_search(elements_, one); });
+    if (history_.object() == Object::set) std::ranges::sort(shown);
     if (shown.empty()) return elements_.size() == 1 ? "does not have it" : "has none of them";
     return "has " + some_of(shown) + (history_.object() == Object::list && shown.size() > 1 ? " in this order" : "");
   }
 
   [[nodiscard]] Story divergence() const {
     const OpId first = reads_.front();
-    const auto other = std::find_if(reads_.begin(), reads_.end(), [&](OpId read) {
-      return history_.expected(read) == history_.expected(first) && view_of(read) != view_of(first);
-    });
+    const auto other = std::ranges::find_if(
+        reads_, [&](OpId read) { return history_.expected(read) == history_.expected(first) && view_of(read) != view_of(first); });
     if (other == reads_.end()) {
       return make_story(Anomaly::order_violation,
                         "No single order of the updates explains what " + how_many(reads_.size(), "final read") +
@@ -163,7 +164,7 @@ class EventualTeller : KeyTeller {
     Story story = make_story(Anomaly::divergence, "The final reads" + subject + ": " + says(first) + ", but " + says(*other), *other,
                              {first, *other});
     const auto timed_out = [&](OpId op) { return history_.status(op) == Status::unknown && !is_read(history_, op); };
-    if (std::any_of(on_key_.begin(), on_key_.end(), timed_out))
+    if (std::ranges::any_of(on_key_, timed_out))
       story.remarks = {"The difference cannot be explained by an update with an unknown outcome taking effect late."};
     return story;
   }
@@ -186,8 +187,8 @@ class EventualTeller : KeyTeller {
     Story story = make_story(Anomaly::lost_write, event(read) + sum, read, {read});
     if (range.possible > 0)
       story.remarks = {"The " + how_many(range.possible, "addition") + " with an unknown outcome cannot make up the difference."};
-    const auto right = std::find_if(finals_.begin(), finals_.end(),
-                                    [&](OpId other) { return history_.key(other) == key_ && *value_of(other).as_int() == range.sum; });
+    const auto right =
+        std::ranges::find_if(finals_, [&](OpId other) { return history_.key(other) == key_ && *value_of(other).as_int() == range.sum; });
     if (right != finals_.end()) {
       story.remarks.push_back(final_read(*right) + " returned the expected sum.");
       story.shown.push_back(*right);
@@ -208,7 +209,7 @@ class EventualTeller : KeyTeller {
       if (missing.empty() || (came_out.contains(value(op)) && !came_out.contains(value(first)))) first = op;
       missing.push_back(value_of(op));
     }
-    const auto drain = std::find_if(reads_.rbegin(), reads_.rend(), [&](OpId op) { return is_final(op); });
+    const auto drain = std::ranges::find_if(std::views::reverse(reads_), [&](OpId op) { return is_final(op); });
     const OpId last = drain == reads_.rend() ? kNoOp : *drain;
     const std::string enqueued = ". " + with_capital(process(first)) + " had enqueued " + text(value(first)) + where(first);
     std::string fate = (missing.size() == 1 ? " was never dequeued: " : " were never dequeued: ") + some_of(missing) + enqueued;
@@ -238,7 +239,7 @@ Story story_of_eventual(const History& history, std::span<const OpId> operations
   constexpr std::size_t kComparedMax = 4;  // a long answer is cut to where it differs among this many reads
   std::vector<OpId> compared = answers_among(history, operations);
   compared.resize(std::min(compared.size(), kComparedMax));
-  std::copy_if(operations.begin(), operations.end(), std::back_inserter(compared), [&](OpId op) { return !is_read(history, op); });
+  std::ranges::copy_if(operations, std::back_inserter(compared), [&](OpId op) { return !is_read(history, op); });
   const Words words = Words(history, compared).with_keys();
   std::vector<OpId> on_key = all_operations(history);
   std::erase_if(on_key, [&](OpId op) { return history.key(op) != history.key(operations.front()); });
@@ -272,8 +273,7 @@ Time age_of(const History& history, OpId earlier, OpId later) {
 std::optional<Story> story_of_late_read(const History& history, std::span<const OpId> operations, const LeastStaleness& needed) {
   if (needed.outcome != LeastStaleness::Outcome::exact || needed.read == kNoOp) return std::nullopt;
   const OpId read = needed.read;
-  const auto missed =
-      std::find_if(operations.begin(), operations.end(), [&](OpId op) { return age_of(history, op, read) == needed.at_least; });
+  const auto missed = std::ranges::find_if(operations, [&](OpId op) { return age_of(history, op, read) == needed.at_least; });
   if (missed == operations.end()) return std::nullopt;
   const Words words = Words(history, std::vector{*missed, read}).with_keys();
   std::string contrast = ", though ";
@@ -303,7 +303,7 @@ Story with_bound(const History& history, const LeastStaleness& needed, Story sto
   const std::string bound = duration_text(*history.header().staleness, unit);
   const auto missed = [&](OpId op) { return age_of(history, op, needed.read) == needed.at_least; };
   if (needed.outcome == LeastStaleness::Outcome::exact && story.blamed == needed.read && story.blamed != kNoOp &&
-      !story.explanation.contains(". ") && std::any_of(story.shown.begin(), story.shown.end(), missed)) {
+      !story.explanation.contains(". ") && std::ranges::any_of(story.shown, missed)) {
     const bool can_round = rounded_time(needed.at_least, unit, Rounding::down) > *history.header().staleness;
     const std::string age = can_round ? measured_time(needed.at_least, unit) : duration_text(needed.at_least, unit);
     // A story about elements has the age already, but with two digits. Close to the bound, that may look like less than the bound.

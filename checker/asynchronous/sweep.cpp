@@ -208,7 +208,7 @@ OpId first_misfit(Swept object, const History& view, std::span<const OpId> opera
     untried.clear();
     const auto op = static_cast<OpId>(end.what);
     if (!only_looks(view, op)) object.end(op);
-    if (std::find(tried.begin(), tried.end(), op) != tried.end()) return op;
+    if (std::ranges::contains(tried, op)) return op;
   }
   return kNoOp;
 }
@@ -224,7 +224,7 @@ std::vector<OpId> core_of_register(const History& view, std::span<const OpId> op
   }
   std::vector<OpId> core{read, source, overwrite};
   std::erase(core, kNoOp);
-  std::sort(core.begin(), core.end());
+  std::ranges::sort(core);
   return core;
 }
 
@@ -250,10 +250,9 @@ bool sweep_applies(const BaseRelations& relations, const History& view, KeyId ke
   switch (view.object()) {
     case Object::counter:
     case Object::set: return true;
-    case Object::register_:
-      return !relations.has_cas() || std::none_of(all.begin(), all.end(), [&](OpId op) { return view.kind(op) == Kind::cas; });
+    case Object::register_: return !relations.has_cas() || std::ranges::none_of(all, [&](OpId op) { return view.kind(op) == Kind::cas; });
     case Object::list:
-      return std::all_of(all.begin(), all.end(), [&](OpId op) { return only_looks(view, op) || appended.insert(view.value(op)).second; });
+      return std::ranges::all_of(all, [&](OpId op) { return only_looks(view, op) || appended.insert(view.value(op)).second; });
     default: return false;
   }
 }

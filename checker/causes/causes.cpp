@@ -41,7 +41,7 @@ CauseCode code_of_state(const History& history, const MissedUpdate& missed, Is s
 /// True if the node that first applied `later` had `earlier` at that time.
 bool was_applied_over(const ReplicaEvents& events, OpId earlier, OpId later) {
   const std::vector<Holding>&of_earlier = events.holdings[index(earlier)], &of_later = events.holdings[index(later)];
-  return !of_later.empty() && std::any_of(of_earlier.begin(), of_earlier.end(), [&](const Holding& holding) {
+  return !of_later.empty() && std::ranges::any_of(of_earlier, [&](const Holding& holding) {
     return holding.node == of_later.front().node && holding.from <= of_later.front().from && of_later.front().from < holding.until;
   });
 }
@@ -62,12 +62,12 @@ std::vector<std::pair<NodeId, Time>> annotated_crashes(const History& history) {
   std::vector<std::pair<NodeId, Time>> crashes;
   for (const Annotation& annotation : history.annotations()) {
     const auto is_in_text = [&](const char* word) { return annotation.text.contains(word); };
-    if (std::none_of(kWords.begin(), kWords.end(), is_in_text)) continue;
+    if (std::ranges::none_of(kWords, is_in_text)) continue;
     for (std::size_t i = 0; i < history.node_count(); ++i) {
       if (history.node_name(id_at<NodeId>(i)) == annotation.node) crashes.emplace_back(id_at<NodeId>(i), annotation.begin);
     }
   }
-  std::sort(crashes.begin(), crashes.end());
+  std::ranges::sort(crashes);
   return crashes;
 }
 
@@ -175,13 +175,12 @@ ReplicaState Causes::state_by_trace(const MissedUpdate& missed) const {
   }
 
   const auto is_before = [&](const ReplicaEvents::Loss& loss) { return loss.update < update; };
-  const auto loss = std::partition_point(events_->losses.begin(), events_->losses.end(), is_before);
+  const auto loss = std::ranges::partition_point(events_->losses, is_before);
   if (!is_held && loss != events_->losses.end() && loss->update == update && loss->until > answered) {
     return {.is = Is::after_failover, .old_primary = loss->old_primary, .new_primary = loss->new_primary};
   }
   if (earlier != nullptr) {
-    const bool has_restarted =
-        !is_held && std::binary_search(events_->crashes.begin(), events_->crashes.end(), std::pair(node, earlier->until));
+    const bool has_restarted = !is_held && std::ranges::binary_search(events_->crashes, std::pair(node, earlier->until));
     return {has_restarted ? Is::restarted : Is::unknown};
   }
   if (later != nullptr) return {.is = Is::catching_up, .answered = answered, .applied = later->from};

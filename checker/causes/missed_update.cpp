@@ -21,7 +21,7 @@ class MissSearch {
  public:
   MissSearch(const History& history, OpId read, const Model& model, std::span<const OpId> counterexample)
       : history_(history), read_(read), model_(model), operations_(counterexample.begin(), counterexample.end()) {
-    std::sort(operations_.begin(), operations_.end(), [&](OpId a, OpId b) {
+    std::ranges::sort(operations_, [&](OpId a, OpId b) {
       return history.process(a) != history.process(b) ? history.process(a) < history.process(b) : earlier_in_program(history, a, b);
     });
     link_.assign(operations_.size(), kNoOp);
@@ -45,10 +45,9 @@ class MissSearch {
       if (source_ != kNoOp && in_real_time_order(history_, update, source_) && link_[i] == kNoOp) continue;
       if (history_.object() == Object::set && latest.at(history_.value(update)) != update) continue;
       const bool is_linked = link_[i] != kNoOp, is_due = is_due_in_real_time(update);
-      const bool is_seen = std::any_of(others.begin(), others.end(), [&](const Observation& other) { return other.shows(update); });
+      const bool is_seen = std::ranges::any_of(others, [&](const Observation& other) { return other.shows(update); });
       if (!is_linked && !is_seen && !is_due) continue;
-      const std::tuple rank(std::binary_search(shown.begin(), shown.end(), update), is_linked,
-                            is_seen && history_.object() == Object::register_,
+      const std::tuple rank(std::ranges::binary_search(shown, update), is_linked, is_seen && history_.object() == Object::register_,
                             source_ != kNoOp && in_real_time_order(history_, source_, update), is_due);
       const bool is_better =
           missed.update == kNoOp || rank > best_rank || (rank == best_rank && earlier_in_program(history_, missed.update, update));
@@ -200,7 +199,7 @@ MissedUpdate missed_update(const History& history, const Model& model, const Cou
   const auto misses_it = [&](OpId op) {
     return is_observer(history, op) && in_real_time_order(history, blamed, op) && Observation(history, op).lacks(blamed);
   };
-  const auto first = std::find_if(shown.begin(), shown.end(), misses_it);
+  const auto first = std::ranges::find_if(shown, misses_it);
   return {.read = first == shown.end() ? kNoOp : *first, .update = blamed};
 }
 

@@ -39,7 +39,7 @@ PrimaryLog::PrimaryLog(const History& history, const Sightings& sightings) : his
   if (has_one_primary) compare_reigns();
   const bool counts_afresh =
       has_one_primary && reigns_.size() > 1 && position(reigns_.front().lowest_later) <= position(reigns_.front().lowest);
-  if (!has_one_primary || counts_afresh || std::any_of(writes.begin(), writes.end(), is_refuted)) reigns_.clear();
+  if (!has_one_primary || counts_afresh || std::ranges::any_of(writes, is_refuted)) reigns_.clear();
 }
 
 std::int64_t PrimaryLog::epoch(OpId write) const { return versions_per_epoch_ == 0 ? 0 : version(write) / versions_per_epoch_; }
@@ -61,11 +61,11 @@ std::vector<OpId> PrimaryLog::sorted_writes() {
   const auto has_small_position = [&](OpId write) {
     return version(write) % kVersionsPerEpoch <= static_cast<std::int64_t>(history_.size()) + kUnrecordedWritesMax;
   };
-  if (std::any_of(writes.begin(), writes.end(), has_epoch) && std::all_of(writes.begin(), writes.end(), has_small_position)) {
+  if (std::ranges::any_of(writes, has_epoch) && std::ranges::all_of(writes, has_small_position)) {
     versions_per_epoch_ = kVersionsPerEpoch;
   }
   const auto order = [&](OpId write) { return std::pair(epoch(write), history_.response(write)); };
-  std::stable_sort(writes.begin(), writes.end(), [&](OpId a, OpId b) { return order(a) < order(b); });
+  std::ranges::stable_sort(writes, [&](OpId a, OpId b) { return order(a) < order(b); });
   return writes;
 }
 
@@ -143,12 +143,12 @@ OpId PrimaryLog::first_to_reach(OpId update, NodeId node) const {
       const OpId op = id_at<OpId>(i);
       if (history_.node(op) == node && history_.status(op) == Status::ok) responses.push_back(op);
     }
-    std::stable_sort(responses.begin(), responses.end(), [&](OpId a, OpId b) { return history_.response(a) < history_.response(b); });
+    std::ranges::stable_sort(responses, [&](OpId a, OpId b) { return history_.response(a) < history_.response(b); });
     for (const OpId op : responses) {
       if (records.empty() || version(op) > version(records.back())) records.push_back(op);
     }
   }
-  const auto found = std::partition_point(records.begin(), records.end(), [&](OpId op) { return version(op) < version(update); });
+  const auto found = std::ranges::partition_point(records, [&](OpId op) { return version(op) < version(update); });
   return found == records.end() ? kNoOp : *found;
 }
 

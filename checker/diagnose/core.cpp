@@ -53,7 +53,7 @@ Case::Case(const Core& core, const Core::Sources& sources) : core_(&core), nodes
 }
 
 const Case::Read& Case::read(std::size_t number) const {
-  const auto found = std::find_if(reads_.begin(), reads_.end(), [&](const Read& read) { return read.number == number; });
+  const auto found = std::ranges::find_if(reads_, [&](const Read& read) { return read.number == number; });
   CLIO_ASSERT(found != reads_.end());
   return *found;
 }

@@ -39,8 +39,8 @@ Value::Array only_once_in_both(const Value::Array& first, const Value::Array& se
     return begin != end && std::next(begin) == end;
   };
   Value::Array common;
-  std::copy_if(first.begin(), first.end(), std::back_inserter(common),
-               [&](const Value& element) { return once(in_first, element) && once(in_second, element); });
+  std::ranges::copy_if(first, std::back_inserter(common),
+                       [&](const Value& element) { return once(in_first, element) && once(in_second, element); });
   return common;
 }
 
@@ -56,7 +56,7 @@ class ValueComparison {
       compare_elements(*got.as_array(), *expected.as_array(), path);
     } else if (got.as_string() != nullptr && expected.as_string() != nullptr) {
       const std::string &a = *got.as_string(), &b = *expected.as_string();
-      const auto position = static_cast<std::size_t>(std::mismatch(a.begin(), a.end(), b.begin(), b.end()).first - a.begin());
+      const auto position = static_cast<std::size_t>(std::ranges::mismatch(a, b).in1 - a.begin());
       add(excerpt_of(a, position), excerpt_of(b, position), path);
     } else {
       add(describe(got), describe(expected), path);

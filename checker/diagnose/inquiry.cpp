@@ -131,7 +131,7 @@ class Inquiry {
   [[nodiscard]] Trail known() const {
     Trail all;
     for (const Trail& from : out_) all.insert(all.end(), from.begin(), from.end());
-    std::sort(all.begin(), all.end());
+    std::ranges::sort(all);
     return all;
   }
   [[nodiscard]] bool known_before(int a, int b) const { return order_.contains({a, b}); }
@@ -160,7 +160,7 @@ class Inquiry {
       std::vector<int> order = case_.version_order(place);
       const std::size_t shown = order.size();
       for (const int writer : case_.writers(place)) {
-        if (std::find(order.begin(), order.end(), writer) == order.end()) order.push_back(writer);
+        if (!std::ranges::contains(order, writer)) order.push_back(writer);
       }
       for (std::size_t i = 0; i < shown; ++i) {
         for (std::size_t later = i + 1; later < order.size(); ++later) take({.a = order[i], .b = order[later], .why = Why::fact}, place);
@@ -424,7 +424,7 @@ class Inquiry {
     const Trail& links = circle.links;
     const auto of_trial = [&](std::size_t i) { return i >= before; };
     if (std::count_if(links.begin(), links.end(), of_trial) != 1) return {.a = a, .b = b, .why = Why::otherwise, .path = links};
-    const auto supposed = std::find_if(links.begin(), links.end(), of_trial);
+    const auto supposed = std::ranges::find_if(links, of_trial);
     Trail rest = rest_of(links, *supposed);
     // That it was read says more than other links that lead the same way.
     for (const std::size_t i : out_[static_cast<std::size_t>(link(rest.front()).from)]) {
@@ -536,7 +536,7 @@ class Inquiry {
     for (std::size_t i = 1; i < cycle.size(); ++i) {
       if (place(cycle[i], cycle[i - 1]) < place(cycle[start], cycle[(start + cycle.size() - 1) % cycle.size()])) start = i;
     }
-    std::rotate(cycle.begin(), cycle.begin() + static_cast<std::ptrdiff_t>(start), cycle.end());
+    std::ranges::rotate(cycle, cycle.begin() + static_cast<std::ptrdiff_t>(start));
     if (sees_by_order(model_) || model_.sees == Visibility::causal || !is(cycle.back(), Relation::anti_dependency) || cycle.size() == 2)
       return;
     Link seen = link(cycle.back());
@@ -571,7 +571,7 @@ std::vector<std::size_t> with_reasons(const std::vector<Link>& links, const std:
 }
 
 std::vector<std::size_t> rest_of(const std::vector<std::size_t>& cycle, std::size_t link) {
-  const auto here = std::find(cycle.begin(), cycle.end(), link);
+  const auto here = std::ranges::find(cycle, link);
   std::vector<std::size_t> rest(here + 1, cycle.end());
   rest.insert(rest.end(), cycle.begin(), here);
   return rest;

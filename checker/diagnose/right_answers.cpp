@@ -35,7 +35,7 @@ class BuiltInCandidates {
       const Kind kind = history_.kind(other);
       return history_.key(other) != history_.key(op) || only_looks(history_, other) || kind == Kind::dequeue || kind == Kind::pop;
     });
-    std::sort(updates_.begin(), updates_.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
+    std::ranges::sort(updates_, [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
   }
 
   RightAnswers list() && {
@@ -61,8 +61,7 @@ class BuiltInCandidates {
 
   /// The values that were put in: the latest before the operation first, but for a queue the oldest that nobody took.
   void add_single_values() {
-    const auto later =
-        std::partition_point(updates_.begin(), updates_.end(), [&](OpId op) { return earlier_in_program(history_, op, op_); });
+    const auto later = std::ranges::partition_point(updates_, [&](OpId op) { return earlier_in_program(history_, op, op_); });
     if (history_.object() != Object::queue) std::reverse(updates_.begin(), later);
     std::set<ValueId> taken;
     for (std::size_t i = 0; i < history_.size() && history_.object() != Object::register_; ++i) {
@@ -108,7 +107,7 @@ class BuiltInCandidates {
     Value::Array elements = *state.as_array();
     if (kind != Kind::append) std::erase(elements, given);
     if (kind == Kind::append) elements.push_back(given);
-    if (kind == Kind::add) elements.insert(std::lower_bound(elements.begin(), elements.end(), given), given);
+    if (kind == Kind::add) elements.insert(std::ranges::lower_bound(elements, given), given);
     return elements;
   }
 
@@ -150,7 +149,7 @@ void sort_nearest_first(std::vector<Value>& candidates, const Value& wrong) {
                                                          : static_cast<double>(differences(wrong, candidate).size());
     ranked.emplace_back(distance, std::move(candidate));
   }
-  std::stable_sort(ranked.begin(), ranked.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+  std::ranges::stable_sort(ranked, [](const auto& a, const auto& b) { return a.first < b.first; });
   for (std::size_t i = 0; i < ranked.size(); ++i) candidates[i] = std::move(ranked[i].second);
 }
 
@@ -162,7 +161,7 @@ Value answer_of(const History& history, OpId op) {
   Value answer = history.value_at(history.value(op));
   if (history.object() != Object::set || answer.as_array() == nullptr) return answer;
   Value::Array elements = *answer.as_array();
-  std::sort(elements.begin(), elements.end());
+  std::ranges::sort(elements);
   return elements;
 }
 

@@ -28,7 +28,7 @@ class Surroundings {
       : history_(sources.history()), decide_(decide), budget_(budget) {
     const auto earlier = [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); };
     const std::vector<OpId> by_call = neighbours(sources.relations().on_key(history_.key(reading)), reading);
-    const std::ptrdiff_t at = std::lower_bound(by_call.begin(), by_call.end(), reading, earlier) - by_call.begin();
+    const std::ptrdiff_t at = std::ranges::lower_bound(by_call, reading, earlier) - by_call.begin();
     const std::ptrdiff_t first = std::max(-at, -kWritesAround);
     for (std::ptrdiff_t i = first; i <= kWritesAround && at + i < std::ssize(by_call); ++i) {
       const OpId op = by_call[static_cast<std::size_t>(at + i)];
@@ -64,7 +64,7 @@ class Surroundings {
   [[nodiscard]] std::vector<OpId> neighbours(std::span<const OpId> on_key, OpId reading) const {
     const auto earlier = [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); };
     std::vector<OpId> all(on_key.begin(), on_key.end());
-    const auto at = std::partition(all.begin(), all.end(), [&](OpId op) { return earlier(op, reading); });
+    const auto at = std::ranges::partition(all, [&](OpId op) { return earlier(op, reading); }).begin();
     const auto first = at - std::min(at - all.begin(), kWritesAround), last = at + std::min(all.end() - at, kWritesAround + 1);
     std::nth_element(all.begin(), first, at, earlier);
     std::nth_element(at, last, all.end(), earlier);
@@ -73,7 +73,7 @@ class Surroundings {
   }
 
   [[nodiscard]] bool fit(OpId left_out, OpId ignored) const {
-    const auto counts = [&](OpId op) { return op != ignored && std::find(answered_.begin(), answered_.end(), op) != answered_.end(); };
+    const auto counts = [&](OpId op) { return op != ignored && std::ranges::contains(answered_, op); };
     std::vector<OpId> rest = operations_;
     std::erase_if(rest, [&](OpId op) { return op == left_out || (!counts(op) && !sets_register(history_, op)); });
     std::size_t next = 0;
@@ -114,7 +114,7 @@ bool looks_wrong(const LikeliestSources& sources, OpId reading) {
 std::vector<OpId> readings_that_missed(OpId write, const LikeliestSources& sources, std::span<const OpId> operations) {
   const History& history = sources.history();
   std::vector<OpId> missed;
-  std::copy_if(operations.begin(), operations.end(), std::back_inserter(missed), [&](OpId op) {
+  std::ranges::copy_if(operations, std::back_inserter(missed), [&](OpId op) {
     if (!sources.relations().reads(op) || history.key(op) != history.key(write) || !in_real_time_order(history, write, op)) return false;
     if (may_observe(history, op, history.value(write))) return false;
     const OpId source = sources.source(op);
@@ -124,10 +124,8 @@ std::vector<OpId> readings_that_missed(OpId write, const LikeliestSources& sourc
   const auto same_replica = [&](OpId op) {
     return history.node(op) == history.node(write) || history.node(op) == kNoNode || history.node(write) == kNoNode;
   };
-  if (std::none_of(missed.begin(), missed.end(), is_final) &&
-      (missed.size() < 2 || std::none_of(missed.begin(), missed.end(), same_replica)))
-    return {};
-  std::sort(missed.begin(), missed.end(), [&](OpId a, OpId b) { return earlier_in_program(history, a, b); });
+  if (std::ranges::none_of(missed, is_final) && (missed.size() < 2 || std::ranges::none_of(missed, same_replica))) return {};
+  std::ranges::sort(missed, [&](OpId a, OpId b) { return earlier_in_program(history, a, b); });
   missed.resize(std::min<std::size_t>(missed.size(), 2));
   return missed;
 }
@@ -154,7 +152,7 @@ Suspect suspect_in(const LikeliestSources& sources, const Model& model, std::spa
   if (!in_real_time || convicted) return {.reading = suspect};
 
   // The counterexample need not hold the lost write: it may show the same answer with an older source.
-  const OpId last = *std::find_if(readings.begin(), readings.end(), [&](OpId op) { return op == suspect || !sets_register(history, op); });
+  const OpId last = *std::ranges::find_if(readings, [&](OpId op) { return op == suspect || !sets_register(history, op); });
   const Surroundings around(sources, last, decide, budget);
   const auto before = [&](OpId op) {
     return sets_register(history, op) && history.status(op) == Status::ok && !in_real_time_order(history, last, op);

@@ -64,7 +64,7 @@ class CounterBounds {
     return sign(op) * (number(history_.value(op)) - (adds(op) ? 0 : number(history_.initial(history_.key(op)))));
   }
   [[nodiscard]] WrongCount wrong(WrongCount::Why why, OpId read, std::vector<OpId> others) const {
-    std::sort(others.begin(), others.end());
+    std::ranges::sort(others);
     return {.why = why, .read = read, .falls = sign(read) < 0, .others = std::move(others)};
   }
 
@@ -80,7 +80,7 @@ class CounterBounds {
   /// The largest earlier adds of the read's session, until they exceed the read.
   [[nodiscard]] std::vector<OpId> fewest_own_adds(OpId read) const {
     std::vector<OpId> own = adds_where(read, [&](OpId add) { return relations_.session_ordered(add, read); });
-    std::stable_sort(own.begin(), own.end(), [&](OpId a, OpId b) { return distance(a) > distance(b); });
+    std::ranges::stable_sort(own, [&](OpId a, OpId b) { return distance(a) > distance(b); });
     std::size_t count = 0;
     for (Distance sum = 0; sum <= distance(read); ++count) sum += distance(own[count]);
     own.resize(count);

@@ -56,7 +56,7 @@ class LastUpdates {
     if (!is_in_the_future(relations, latest_[index(history_.key(read))], read)) return false;
     if (object_ != Object::set) return true;
     const auto& updates = of_element_.at(history_.key(read));
-    return std::any_of(updates.begin(), updates.end(), [&](const auto& entry) {
+    return std::ranges::any_of(updates, [&](const auto& entry) {
       const bool is_read = history_.kind(read) == Kind::read || history_.value(read) == entry.first;
       return is_read && is_in_the_future(relations, entry.second, read);
     });

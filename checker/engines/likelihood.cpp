@@ -96,7 +96,7 @@ OpId Likelihood::last_at_version_of(OpId read) const {
   const std::vector<Versioned>& writes = by_version_[index(history.key(read))];
   const std::optional<std::int64_t> version = history.version(read);
   if (!version || writes.empty()) return kNoOp;
-  auto end = std::upper_bound(writes.begin(), writes.end(), Versioned{*version, kNoOp});
+  auto end = std::ranges::upper_bound(writes, Versioned{*version, kNoOp});
   while (end != writes.begin() && history.transaction(std::prev(end)->write) == history.transaction(read)) --end;
   if (end == writes.begin()) return kInitialValue;
   const auto begin = std::lower_bound(writes.begin(), end, Versioned{std::prev(end)->version, OpId{0}});
@@ -112,7 +112,7 @@ std::span<const OpId> Likelihood::by_time(std::span<const OpId> operations) cons
   std::vector<OpId>& sorted = sorted_[kept ? operations.data() : nullptr];
   if (kept && sorted.size() == operations.size()) return sorted;
   sorted.assign(operations.begin(), operations.end());
-  std::sort(sorted.begin(), sorted.end(), [&](OpId a, OpId b) { return earlier(a, b); });
+  std::ranges::sort(sorted, [&](OpId a, OpId b) { return earlier(a, b); });
   return sorted;
 }
 
@@ -120,7 +120,7 @@ std::span<const OpId> Likelihood::by_time(std::span<const OpId> operations) cons
 bool Likelihood::nearer(OpId future, OpId past, OpId read) const {
   const Time distance = start(future) - start(read);
   const std::span<const OpId> on_key = by_time(relations_->on_key(relations_->history().key(read)));
-  const auto near_read = std::partition_point(on_key.begin(), on_key.end(), [&](OpId op) { return start(op) + distance < start(read); });
+  const auto near_read = std::ranges::partition_point(on_key, [&](OpId op) { return start(op) + distance < start(read); });
   const auto between = std::find_if(std::make_reverse_iterator(near_read), on_key.rend(), [&](OpId op) { return relations_->writes(op); });
   return between != on_key.rend() && (past == kInitialValue || start(past) + distance < start(*between));
 }
@@ -128,8 +128,8 @@ bool Likelihood::nearer(OpId future, OpId past, OpId read) const {
 std::vector<OpId> Likelihood::ranked(OpId read, const std::vector<OpId>& candidates, bool may_be_initial) const {
   std::vector<OpId> past, late;
   for (const OpId op : candidates) (in_time(op, read) && !newer(op, read) ? past : late).push_back(op);
-  std::sort(past.begin(), past.end(), [&](OpId a, OpId b) { return earlier(b, a); });
-  std::sort(late.begin(), late.end(), [&](OpId a, OpId b) { return earlier(a, b); });
+  std::ranges::sort(past, [&](OpId a, OpId b) { return earlier(b, a); });
+  std::ranges::sort(late, [&](OpId a, OpId b) { return earlier(a, b); });
   if (may_be_initial) past.push_back(kInitialValue);
   std::vector<OpId> ranked;
   auto future = late.begin();
@@ -138,7 +138,7 @@ std::vector<OpId> Likelihood::ranked(OpId read, const std::vector<OpId>& candida
     ranked.push_back(op);
   }
   ranked.insert(ranked.end(), future, late.end());
-  const auto named = std::find(ranked.begin(), ranked.end(), named_by_version(read));
+  const auto named = std::ranges::find(ranked, named_by_version(read));
   if (named != ranked.end()) std::rotate(ranked.begin(), named, std::next(named));
   return ranked;
 }

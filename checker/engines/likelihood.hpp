@@ -45,8 +45,7 @@ class Likelihood {
   template <class Fits>
   [[nodiscard]] OpId best(OpId read, std::span<const OpId> operations, bool may_be_initial, Fits fits) const {
     if (const OpId named = named_by_version(read); named != kNoOp) {
-      if (named == kInitialValue ? may_be_initial : std::binary_search(operations.begin(), operations.end(), named) && fits(named))
-        return named;
+      if (named == kInitialValue ? may_be_initial : std::ranges::binary_search(operations, named) && fits(named)) return named;
     }
     if (!in_file_order_) operations = by_time(operations);
     const auto late = std::partition_point(operations.begin(), operations.end(), [&](OpId op) { return in_time(op, read); });

@@ -55,14 +55,14 @@ class ShownValues {
 std::vector<OpId> participants_on(const BaseRelations& relations, std::span<const KeyId> keys) {
   std::vector<OpId> all;
   for (const KeyId key : keys) all.insert(all.end(), relations.on_key(key).begin(), relations.on_key(key).end());
-  std::sort(all.begin(), all.end());
+  std::ranges::sort(all);
   return all;
 }
 
 OrderUnits::OrderUnits(const BaseRelations& relations, std::span<const KeyId> keys, bool session_order)
     : operations(participants_on(relations, keys)) {
   const History& h = relations.history();
-  std::sort(operations.begin(), operations.end(), [&](OpId a, OpId b) {
+  std::ranges::sort(operations, [&](OpId a, OpId b) {
     return h.process(a) != h.process(b) ? h.process(a) < h.process(b) : relations.position(a) < relations.position(b);
   });
   const ShownValues shown(relations, keys);
@@ -76,7 +76,7 @@ OrderUnits::OrderUnits(const BaseRelations& relations, std::span<const KeyId> ke
     bool hidden = true;
     for (; i < operations.size() && h.transaction(operations[i]) == h.transaction(first); ++i) {
       const OpId op = operations[i];
-      key_of.push_back(static_cast<std::uint32_t>(std::lower_bound(keys.begin(), keys.end(), h.key(op)) - keys.begin()));
+      key_of.push_back(static_cast<std::uint32_t>(std::ranges::lower_bound(keys, h.key(op)) - keys.begin()));
       const bool observes = ObjectSpace::only_observes(h, op);
       unit.observes = unit.observes && observes;
       hidden = hidden && (observes || shown.hide(op));

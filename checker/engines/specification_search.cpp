@@ -64,7 +64,7 @@ bool SpecificationSearch::leaves_out_of_turn(OpId put) const {
   const History& h = relations_->history();
   const auto precedes = [&](OpId a, OpId b) { return relations_->session_ordered(a, b) || relations_->before_in_real_time(a, b); };
   const std::span<const OpId> last = std::span(order_).last(std::min(order_.size(), kLookedBack));
-  return std::any_of(last.begin(), last.end(), [&](OpId other) {
+  return std::ranges::any_of(last, [&](OpId other) {
     const OpId mine = taker_[index(put)], theirs = taker_[index(other)];
     if (theirs == kNoOp || h.key(other) != h.key(put)) return false;
     return h.object() == Object::queue ? precedes(mine, theirs)
@@ -99,7 +99,7 @@ std::vector<OpId> SpecificationSearch::order() const {
 bool SpecificationSearch::in_time(const Unit& unit) const {
   if (!timed_) return true;
   const Time call = relations_->history().call(operations_[unit.begin]);
-  return std::all_of(sessions_.begin(), sessions_.end(), [&](const Session& session) {
+  return std::ranges::all_of(sessions_, [&](const Session& session) {
     return session.next == session.end || relations_->settled(operations_[units_[session.next].begin]) >= call;
   });
 }

@@ -162,8 +162,7 @@ class AnswerTeller {
   [[nodiscard]] std::string alternatives(std::vector<std::string> texts, const RightAnswers& right) const {
     if (only_one(right)) return (history_.kind(op_) == Kind::cas ? "expected the compare-and-set to end in " : "expected ") + texts.front();
     const bool all = right.complete && right.fitting.size() + right.undecided.size() == texts.size();
-    std::sort(texts.begin(), texts.end(),
-              [](const std::string& a, const std::string& b) { return std::pair(a.size(), a) < std::pair(b.size(), b); });
+    std::ranges::sort(texts, [](const std::string& a, const std::string& b) { return std::pair(a.size(), a) < std::pair(b.size(), b); });
     const std::string fit = right.fitting.empty() ? " might be valid" : " would be valid";
     return all ? "only " + listed(texts, "or") + fit : "a result such as " + listed(texts, "or") + fit;
   }
@@ -178,7 +177,7 @@ class AnswerTeller {
     }
     const std::string fit = right.fitting.empty() && !only_one(right) ? "might be valid" : "would be valid";
     std::string ending;
-    if (std::none_of(found.begin(), found.end(), [](const Difference& difference) { return difference.expected.empty(); })) {
+    if (std::ranges::none_of(found, [](const Difference& difference) { return difference.expected.empty(); })) {
       const std::string expected = listed(found, "and", &Difference::expected);
       ending = only_one(right) ? "; expected " + expected
                                : ", whereas " + expected + " " + fit + (more ? " (with further changes to the result)" : "");
@@ -200,8 +199,8 @@ class AnswerTeller {
       same_total = same_total && total_of(answer) == total;
       varied = varied || answer != first;
     };
-    std::for_each(right.fitting.begin(), right.fitting.end(), add);
-    std::for_each(right.undecided.begin(), right.undecided.end(), add);
+    std::ranges::for_each(right.fitting, add);
+    std::ranges::for_each(right.undecided, add);
     for (std::size_t i = 0; i + 1 < count_; ++i) {
       const OpId op = prefixes_.answers()[i];
       if (history_.expected(op) == history_.expected(op_) && history_.success(op)) add(history_.value_at(history_.value(op)));
@@ -217,9 +216,9 @@ class AnswerTeller {
       const bool later = history_.timed() ? in_real_time_order(history_, op_, op) : op_ < op;
       return op == op_ || later || history_.key(op) != history_.key(op_) || history_.status(op) != Status::ok;
     });
-    std::sort(others.begin(), others.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, b, a); });
+    std::ranges::sort(others, [&](OpId a, OpId b) { return earlier_in_program(history_, b, a); });
     if (const std::set<Value> keys = keys_of(op_); keys.size() == 1) {
-      std::stable_partition(others.begin(), others.end(), [&](OpId op) { return keys_of(op).contains(*keys.begin()); });
+      std::ranges::stable_partition(others, [&](OpId op) { return keys_of(op).contains(*keys.begin()); });
     }
     std::vector<OpId> shown{op_};
     std::size_t before = 0, meanwhile = 0, reads = 0;

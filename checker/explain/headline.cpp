@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <utility>
 #include <vector>
@@ -75,7 +76,7 @@ class HeadlineWriter {
     return only(trail, Relation::session_order).size() + only(trail, Relation::real_time).size() == trail.size();
   }
   [[nodiscard]] bool by_facts(const Trail& trail) const {
-    return std::none_of(trail.begin(), trail.end(), [&](std::size_t i) { return link(i).concluded(); });
+    return std::ranges::none_of(trail, [&](std::size_t i) { return link(i).concluded(); });
   }
   /// Replaces each link that only abbreviates a path with that path.
   [[nodiscard]] Trail expanded(const Trail& trail) const {
@@ -104,8 +105,7 @@ class HeadlineWriter {
       if (it.why == Why::overtaken) misses.push_back({&it, case_.read(*it.read).op, it.op_from, expanded(it.path), rest_of(cycle, i)});
     }
     for (MissedWrite& miss : misses) miss.write = plainly_missed(miss);
-    std::stable_sort(misses.begin(), misses.end(),
-                     [&](const auto& a, const auto& b) { return earlier_in_program(history_, a.read, b.read); });
+    std::ranges::stable_sort(misses, [&](const auto& a, const auto& b) { return earlier_in_program(history_, a.read, b.read); });
     return misses;
   }
   [[nodiscard]] bool by_scan(const MissedWrite& miss) const { return is_miss_of_scan(history_, miss.read); }
@@ -142,11 +142,11 @@ class HeadlineWriter {
   /// `reads` are those that the text names. `others` may hold kNoOp, and the least important come last.
   [[nodiscard]] Headline about(std::string text, std::vector<OpId> reads, const std::vector<OpId>& others) const {
     for (const OpId read : reads) say_.note_told(read);
-    const auto blamed = std::max_element(reads.begin(), reads.end(), [&](OpId a, OpId b) { return less_suspect(a, b); });
+    const auto blamed = std::ranges::max_element(reads, [&](OpId a, OpId b) { return less_suspect(a, b); });
     Headline headline{.text = std::move(text), .blamed = blamed == reads.end() ? kNoOp : *blamed, .operations = std::move(reads)};
     std::vector<OpId>& all = headline.operations;
     for (const OpId op : others) {
-      if (op != kNoOp && all.size() < kShownOperationsMax && std::find(all.begin(), all.end(), op) == all.end()) all.push_back(op);
+      if (op != kNoOp && all.size() < kShownOperationsMax && !std::ranges::contains(all, op)) all.push_back(op);
     }
     return headline;
   }
@@ -177,7 +177,7 @@ class HeadlineWriter {
     const Trail cycle = expanded(links);
     const std::vector<MissedWrite> misses = misses_in(cycle);
     if (misses.empty()) return by_facts(cycle) ? nothing_missed(cycle) : answers_that_clash();
-    if (!std::all_of(misses.begin(), misses.end(), [&](const MissedWrite& miss) { return visible(miss); })) return answers_that_clash();
+    if (!std::ranges::all_of(misses, [&](const MissedWrite& miss) { return visible(miss); })) return answers_that_clash();
     if (misses.size() == 1) return one_missed(misses.front());
     if (std::optional<Headline> lost = lost_blind_write(misses)) return *lost;
     const std::optional<std::string> known_shape = misses.size() == 2 ? two_missed(cycle, misses.front(), misses.back()) : std::nullopt;
@@ -270,7 +270,7 @@ class HeadlineWriter {
 
   /// The last reads-from on the way to the read, if only time follows it.
   [[nodiscard]] std::optional<std::size_t> last_seen(const MissedWrite& miss) const {
-    const auto last = std::find_if(miss.known.rbegin(), miss.known.rend(), [&](std::size_t i) { return !by_time({i}); });
+    const auto last = std::ranges::find_if(std::views::reverse(miss.known), [&](std::size_t i) { return !by_time({i}); });
     return last != miss.known.rend() && is(*last, Relation::reads_from) ? std::optional(*last) : std::nullopt;
   }
   /// Whether one clause tells it: the write itself had been acknowledged or read.
@@ -327,7 +327,7 @@ class HeadlineWriter {
     if (const std::optional<std::size_t> seen = last_seen(miss)) {
       const OpId other = link(*seen).op_to, shown = link(*seen).op_from;
       if (are_one_write(history_, shown, write)) return together(other, read) ? read_twice(read, other, write) : read_after(miss, false);
-      const Trail before(miss.known.begin(), std::find(miss.known.begin(), miss.known.end(), *seen));
+      const Trail before(miss.known.begin(), std::ranges::find(miss.known, *seen));
       const std::string first = !together(other, read)
                                     ? read_after(miss, false)
                                     : actor(read) + " " + say_.answer(other, shown) + " but " + say_.answer(read, write, {.after = other});
@@ -383,7 +383,7 @@ class HeadlineWriter {
       return miss.link->relation == Relation::anti_dependency && miss.known.size() == 1 && is(miss.known.front(), Relation::write_order) &&
              case_.write(miss.link->from, miss.link->place) && visible(miss) && !by_scan(miss);
     };
-    const auto others = std::stable_partition(misses.begin(), misses.end(), is_overwriter);
+    const auto others = std::ranges::stable_partition(misses, is_overwriter).begin();
     if (others - misses.begin() != 1 || misses.size() != 2) return std::nullopt;
     const MissedWrite &lost = misses.front(), &order = misses.back();
     if (!direct(order) || !visible(order) || order.write != lost.write) return std::nullopt;
@@ -434,7 +434,7 @@ class HeadlineWriter {
       return half(a, b.write) + "; " + half(b, a.write) + ". Each missed the other's " + (registers() ? "write" : "change");
     }
     const auto saw = [&](OpId reader, OpId write) {
-      return std::any_of(reads.begin(), reads.end(), [&](std::size_t i) { return link(i).op_from == write && own(link(i).op_to, reader); });
+      return std::ranges::any_of(reads, [&](std::size_t i) { return link(i).op_from == write && own(link(i).op_to, reader); });
     };
     if (reads.size() != 2 || !saw(a.read, b.write) || !saw(b.read, a.write)) return std::nullopt;
     for (const std::size_t i : reads) say_.note_told(link(i).op_to);
@@ -446,8 +446,8 @@ class HeadlineWriter {
     const auto needs_more_words = [&](const MissedWrite& miss) {
       return !direct(miss) && miss.link->relation != Relation::anti_dependency;
     };
-    if (std::any_of(misses.begin(), misses.end(), needs_more_words)) {
-      const auto plain = std::find_if(misses.begin(), misses.end(), [](const auto& miss) { return miss.link->why != Why::overtaken; });
+    if (std::ranges::any_of(misses, needs_more_words)) {
+      const auto plain = std::ranges::find_if(misses, [](const auto& miss) { return miss.link->why != Why::overtaken; });
       return plain == misses.end() ? answers_that_clash() : one_missed(*plain);  // the others only order writes on its path
     }
     const auto clause = [&](const MissedWrite& miss) {
@@ -455,8 +455,7 @@ class HeadlineWriter {
       if (by_scan(miss)) return say_.missed_by_scan(miss.read, miss.write);
       return say_.who(miss.read) + " missed " + write_for(miss.read, miss.write);
     };
-    const bool timed =
-        std::any_of(misses.begin(), misses.end(), [&](const MissedWrite& miss) { return !only(miss.known, Relation::real_time).empty(); });
+    const bool timed = std::ranges::any_of(misses, [&](const MissedWrite& miss) { return !only(miss.known, Relation::real_time).empty(); });
     const MissedWrite& second =
         *std::max_element(misses.begin() + 1, misses.end(), [&](const auto& a, const auto& b) { return less_suspect(a.read, b.read); });
     // Two misses alone may well fit one order. Then the dependencies between them belong to the story.
@@ -512,10 +511,10 @@ class HeadlineWriter {
   [[nodiscard]] Headline nothing_missed(const Trail& cycle) const {
     if (const Trail orders = only(cycle, Relation::write_order); !orders.empty()) return list_out_of_order(cycle, orders);
     Trail reads = only(cycle, Relation::reads_from);
-    std::sort(reads.begin(), reads.end(), [&](std::size_t a, std::size_t b) { return less_suspect(link(b).op_to, link(a).op_to); });
+    std::ranges::sort(reads, [&](std::size_t a, std::size_t b) { return less_suspect(link(b).op_to, link(a).op_to); });
     // A read that the file shows before its write is the plainest, and one that it shows after its write is no surprise.
-    std::stable_partition(reads.begin(), reads.end(), [&](std::size_t i) { return !precedes(link(i).op_from, link(i).op_to); });
-    std::stable_partition(reads.begin(), reads.end(), [&](std::size_t i) { return precedes(link(i).op_to, link(i).op_from); });
+    std::ranges::stable_partition(reads, [&](std::size_t i) { return !precedes(link(i).op_from, link(i).op_to); });
+    std::ranges::stable_partition(reads, [&](std::size_t i) { return precedes(link(i).op_to, link(i).op_from); });
     std::vector<OpId> others;
     for (const std::size_t i : reads) others.insert(others.end(), {link(i).op_from, link(i).op_to});
     return about(seen_too_early(cycle, reads), {link(reads.front()).op_to}, others);
@@ -563,11 +562,11 @@ class HeadlineWriter {
       reads.push_back(op);
       readers.insert(history_.process(op));
     }
-    std::sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return less_suspect(b, a); });
+    std::ranges::sort(reads, [&](OpId a, OpId b) { return less_suspect(b, a); });
     const std::size_t left_out = reads.size() > kNamedMax + (readers.size() <= 2 ? 1 : 0) ? reads.size() - 2 : 0;
     reads.resize(reads.size() - left_out);
-    std::sort(reads.begin(), reads.end(),
-              [&](OpId a, OpId b) { return own(a, b) ? earlier_in_program(history_, a, b) : history_.process(a) < history_.process(b); });
+    std::ranges::sort(
+        reads, [&](OpId a, OpId b) { return own(a, b) ? earlier_in_program(history_, a, b) : history_.process(a) < history_.process(b); });
     std::string text;
     OpId previous = kNoOp;
     for (const OpId op : reads) {
@@ -583,7 +582,7 @@ class HeadlineWriter {
     for (const OpId op : case_.core().operations()) {
       const auto shows_it = [&](OpId read) { return history_.key(read) == history_.key(op) && say_.agrees(read, op); };
       const bool updates = history_.kind(op) != Kind::read && history_.kind(op) != Kind::contains;
-      if (updates && std::any_of(reads.begin(), reads.end(), shows_it)) writes.push_back(op);
+      if (updates && std::ranges::any_of(reads, shows_it)) writes.push_back(op);
     }
     return about(std::move(text), std::move(reads), writes);
   }

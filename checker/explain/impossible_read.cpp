@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <string>
 #include <utility>
@@ -74,7 +75,7 @@ class ImpossibleRead {
   }
   [[nodiscard]] bool same_place(OpId a, OpId b) const { return is_register() || history_.value(a) == history_.value(b); }
   [[nodiscard]] std::size_t position(OpId append) const {
-    return static_cast<std::size_t>(std::find(elements_.begin(), elements_.end(), value_of(append)) - elements_.begin());
+    return static_cast<std::size_t>(std::ranges::find(elements_, value_of(append)) - elements_.begin());
   }
 
   /// Blames the read, and shows it with `others`.
@@ -91,7 +92,7 @@ class ImpossibleRead {
     for (const OpId op : core_.operations()) {
       if (changes(op) && history_.kind(op) != Kind::remove) added.insert(value_of(op));
     }
-    const auto found = std::find_if(elements_.begin(), elements_.end(), [&](const Value& element) { return !added.contains(element); });
+    const auto found = std::ranges::find_if(elements_, [&](const Value& element) { return !added.contains(element); });
     return found == elements_.end() ? std::nullopt : std::optional(*found);
   }
   /// The failed writes of a value. The likeliest source is the last: the latest that was called before the read returned.
@@ -107,7 +108,7 @@ class ImpossibleRead {
     const auto rank = [&](OpId op) {
       return std::pair(!in_real_time_order(history_, read_, op), history_.timed() ? history_.call(op) : 0);
     };
-    std::stable_sort(failed.begin(), failed.end(), [&](OpId a, OpId b) { return rank(a) < rank(b); });
+    std::ranges::stable_sort(failed, [&](OpId a, OpId b) { return rank(a) < rank(b); });
     return failed;
   }
   /// Whether an operation that did not fail puts the same value there.
@@ -162,7 +163,7 @@ class ImpossibleRead {
     for (const OpId write : others_) {
       if (!changes(write) || history_.kind(write) == Kind::remove || !say_.agrees(read_, write)) continue;
       const std::vector<OpId> all = changes_with(write);
-      const OpId last = *std::find_if(all.rbegin(), all.rend(), [&](OpId op) { return same_place(op, write); });
+      const OpId last = *std::ranges::find_if(std::views::reverse(all), [&](OpId op) { return same_place(op, write); });
       if (say_.agrees(read_, last)) continue;
       return told(Anomaly::intermediate_read,
                   say_.finding(read_, write) + (is_miss_of_scan(history_, read_) ? ", which is consistent only with" : ",") +
@@ -193,8 +194,8 @@ class ImpossibleRead {
                   say_.finding(read_, *write) + " after the same transaction " + say_.wrote(*write, {.after = read_, .past = true}),
                   {*write});
     }
-    const auto [append, element] = std::mismatch(own.rbegin(), own.rend(), elements_.rbegin(), elements_.rend(),
-                                                 [&](OpId op, const Value& shown) { return value_of(op) == shown; });
+    const auto [append, element] = std::ranges::mismatch(std::views::reverse(own), std::views::reverse(elements_),
+                                                         [&](OpId op, const Value& shown) { return value_of(op) == shown; });
     if (append == own.rend() || element == elements_.rend())
       return told(Anomaly::own_write_missed, words_.event(read_) + ", which does not reflect an earlier update in the same transaction");
     return told(Anomaly::own_write_missed,
@@ -205,18 +206,18 @@ class ImpossibleRead {
 
   [[nodiscard]] Story duplicate() const {
     std::set<Value> seen;
-    const auto twice = std::find_if(elements_.begin(), elements_.end(), [&](const Value& element) { return !seen.insert(element).second; });
+    const auto twice = std::ranges::find_if(elements_, [&](const Value& element) { return !seen.insert(element).second; });
     const std::string shows = say_.the_read(read_) + " shows " + words_.text(*twice) + " " +
                               how_often(static_cast<std::size_t>(std::count(elements_.begin(), elements_.end(), *twice)));
-    const auto append = std::find_if(others_.begin(), others_.end(), [&](OpId op) { return changes(op) && value_of(op) == *twice; });
+    const auto append = std::ranges::find_if(others_, [&](OpId op) { return changes(op) && value_of(op) == *twice; });
     if (!is_list() || append == others_.end()) return told(Anomaly::duplicate_elements, shows + "; a set contains each element only once");
     return told(Anomaly::duplicate_elements, shows + "; it was appended once" + words_.place(*append), {*append});
   }
 
   [[nodiscard]] Story incompatible() const {
-    const OpId other = *std::find_if(others_.begin(), others_.end(), [&](OpId op) { return history_.kind(op) == Kind::read; });
+    const OpId other = *std::ranges::find_if(others_, [&](OpId op) { return history_.kind(op) == Kind::read; });
     const Value::Array theirs = say_.elements(other);
-    const auto [here, there] = std::mismatch(elements_.begin(), elements_.end(), theirs.begin(), theirs.end());
+    const auto [here, there] = std::ranges::mismatch(elements_, theirs);
     std::vector<OpId> shown{other};
     for (const OpId op : others_) {
       if (changes(op) && (value_of(op) == *here || value_of(op) == *there)) shown.push_back(op);
@@ -246,18 +247,17 @@ class ImpossibleRead {
         return told(Anomaly::intermediate_read, say_.order_in_list(read_, found, missing) + ", though " + by + "both" + in_one, {a, b},
                     Phenomenon::g1b);
       }
-      const auto swapped = std::adjacent_find(own.begin(), own.end(), [&](OpId a, OpId b) { return position(b) < position(a); });
+      const auto swapped = std::ranges::adjacent_find(own, [&](OpId a, OpId b) { return position(b) < position(a); });
       if (swapped != own.end()) {
         return told(Anomaly::incompatible_order,
                     say_.order_in_list(read_, swapped[1], swapped[0]) + ", but " + by + "them in the other order" + in_one,
                     {swapped[0], swapped[1]});
       }
-      const auto apart = std::adjacent_find(own.begin(), own.end(), [&](OpId a, OpId b) { return position(b) > position(a) + 1; });
+      const auto apart = std::ranges::adjacent_find(own, [&](OpId a, OpId b) { return position(b) > position(a) + 1; });
       if (apart == own.end()) continue;
       const Value& between = elements_[position(apart[0]) + 1];
       std::vector<OpId> shown{apart[0], apart[1]};
-      std::copy_if(others_.begin(), others_.end(), std::back_inserter(shown),
-                   [&](OpId op) { return changes(op) && value_of(op) == between; });
+      std::ranges::copy_if(others_, std::back_inserter(shown), [&](OpId op) { return changes(op) && value_of(op) == between; });
       return told(Anomaly::dirty_write,
                   say_.the_read(read_) + " has " + words_.text(between) + " between " + words_.written(apart[0]) + " and " +
                       words_.written(apart[1]) + ", though " + by + "those two" + in_one,

@@ -23,7 +23,7 @@ void tell(const History& history, Story story, Counterexample& counterexample) {
   if (story.blamed != kNoOp) shown.push_back(story.blamed);
   sort_and_unique(shown);
   if (story.blamed == kNoOp && !shown.empty()) {
-    story.blamed = *std::max_element(shown.begin(), shown.end(), [&](OpId a, OpId b) { return earlier_in_program(history, a, b); });
+    story.blamed = *std::ranges::max_element(shown, [&](OpId a, OpId b) { return earlier_in_program(history, a, b); });
   }
   for (std::string& remark : story.remarks) remark = with_capital(std::move(remark));
   counterexample.anomaly = story.anomaly;

@@ -121,7 +121,7 @@ Shrunk with_missed_changes(const History& history, const Model& model, Shrunk sh
   const versions::AmbiguousReads ambiguous = versions::ambiguous_reads(part);
   if (ambiguous.empty() || decide_alone(part, model, budget).answer != Answer::satisfied) return shrunk;
   const auto lacks_version = [&](OpId op) { return versions::is_update(history, op) && !versions::of_update(history, op); };
-  const bool may_lack_version = std::any_of(core.begin(), core.end(), lacks_version);  // otherwise the core would not stay closed
+  const bool may_lack_version = std::ranges::any_of(core, lacks_version);  // otherwise the core would not stay closed
   std::vector<OpId> reads = ambiguous.early;
   reads.insert(reads.end(), ambiguous.late.begin(), ambiguous.late.end());
   for (const OpId read : reads) {
@@ -135,7 +135,7 @@ Shrunk with_missed_changes(const History& history, const Model& model, Shrunk sh
 
 std::optional<Headline> headline_by_versions(std::span<const Edge> cycle, const Words& words) {
   const auto with = [&](Relation relation) {
-    return std::find_if(cycle.begin(), cycle.end(), [&](const Edge& edge) { return edge.relation == relation; });
+    return std::ranges::find_if(cycle, [&](const Edge& edge) { return edge.relation == relation; });
   };
   const auto main = with(Relation::anti_dependency) != cycle.end() ? with(Relation::anti_dependency) : with(Relation::write_order);
   if (main == cycle.end()) return std::nullopt;
@@ -178,9 +178,9 @@ Counterexample counterexample_of_final_versions(const BaseRelations& relations, 
   found.degraded = found.validated ? "not minimal" : "not minimal; not validated: too many operations to try every case";
   const std::span<const OpId> on_key = relations.on_key(history.key(core.front()));
   const auto version = [&](OpId op) { return versions::of_update(history, op); };
-  const OpId highest = *std::max_element(on_key.begin(), on_key.end(), [&](OpId a, OpId b) { return version(a) < version(b); });
-  const bool all_have_versions = std::all_of(on_key.begin(), on_key.end(), [&](OpId op) { return !relations.writes(op) || version(op); });
-  const auto stale = std::find_if(core.begin(), core.end(), [&](OpId op) {
+  const OpId highest = *std::ranges::max_element(on_key, [&](OpId a, OpId b) { return version(a) < version(b); });
+  const bool all_have_versions = std::ranges::all_of(on_key, [&](OpId op) { return !relations.writes(op) || version(op); });
+  const auto stale = std::ranges::find_if(core, [&](OpId op) {
     if (history.kind(op) != Kind::read || !version(highest)) return false;
     const std::optional<std::int64_t> seen = versions::of_read(history, op);
     return seen ? seen < version(highest) : all_have_versions && history.value(op) != history.value(highest);

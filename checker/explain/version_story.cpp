@@ -103,7 +103,7 @@ std::optional<Story> proven_story(const History& history, const Model& model, st
 /// Remarks on what the story leaves out: other sources of `reading`, and timed-out operations of the counterexample.
 void count_the_rest(const History& history, std::span<const OpId> operations, OpId reading, Story& story) {
   const std::span<const OpId> shown = story.shown.empty() ? operations : std::span<const OpId>(story.shown);
-  const auto left_out = [&](OpId op) { return std::find(shown.begin(), shown.end(), op) == shown.end(); };
+  const auto left_out = [&](OpId op) { return !std::ranges::contains(shown, op); };
   const bool read_a_value = history.object() == Object::register_ && reading != kNoOp && !is_failed_cas(history, reading) &&
                             !is_miss_of_scan(history, reading) &&
                             (history.kind(reading) == Kind::read || history.kind(reading) == Kind::cas);
@@ -160,13 +160,12 @@ class RegisterTeller {
 
  private:
   [[nodiscard]] bool values_repeat() const {
-    return std::any_of(operations_.begin(), operations_.end(),
-                       [&](OpId op) { return sources_.relations().reads(op) && sources_.count(op) > 1; });
+    return std::ranges::any_of(operations_, [&](OpId op) { return sources_.relations().reads(op) && sources_.count(op) > 1; });
   }
 
   [[nodiscard]] bool has_earlier_source(OpId reading) const {
     const std::span<const OpId> on_key = sources_.relations().on_key(history_.key(reading));
-    return std::any_of(on_key.begin(), on_key.end(), [&](OpId op) {
+    return std::ranges::any_of(on_key, [&](OpId op) {
       return sets_register(history_, op) && may_observe(history_, reading, history_.value(op)) &&
              (history_.timed() ? history_.call(op) < history_.call(reading) : in_session_order(history_, op, reading));
     });
@@ -198,15 +197,14 @@ class RegisterTeller {
     if (!breaks_its_guarantee(story.anomaly)) story.anomaly = Anomaly::stale_read;
     story.proof =
         proven ? std::move(proven->proof) : story.proof + "\nEvery other way to match reads with writes ends in a contradiction too.";
-    const auto in_proof = [&](const Edge& edge) { return std::binary_search(operations_.begin(), operations_.end(), edge.from); };
-    if (!std::all_of(story.cycle.begin(), story.cycle.end(), in_proof))
-      story.cycle = proven ? std::move(proven->cycle) : std::vector<Edge>();
+    const auto in_proof = [&](const Edge& edge) { return std::ranges::binary_search(operations_, edge.from); };
+    if (!std::ranges::all_of(story.cycle, in_proof)) story.cycle = proven ? std::move(proven->cycle) : std::vector<Edge>();
     return story;
   }
 
   void tell_of_lost_write(Story& story) const {
     story.blamed = suspect_.lost;
-    const bool told = std::binary_search(story.shown.begin(), story.shown.end(), suspect_.lost);
+    const bool told = std::ranges::binary_search(story.shown, suspect_.lost);
     if (told && story.anomaly == Anomaly::lost_update && history_.kind(suspect_.lost) == Kind::cas) return;
     story.anomaly = Anomaly::lost_write;
     story.shown = suspect_.missed_by;

@@ -32,7 +32,7 @@ Counterexample counterexample_of_count(const History& history, const Model& mode
   const WrongCount wrong = found.value_or(WrongCount{});
   Counterexample counterexample{.operations = wrong.others, .minimal = true};
   std::vector<OpId>& operations = counterexample.operations;
-  operations.insert(std::lower_bound(operations.begin(), operations.end(), wrong.read), wrong.read);
+  operations.insert(std::ranges::lower_bound(operations, wrong.read), wrong.read);
 
   Story story{.anomaly = Anomaly::thin_air_read, .blamed = wrong.read, .shown = {wrong.read}};
   if (wrong.others.size() < kShownOperationsMax) {

@@ -60,7 +60,7 @@ bool one_longer(const Value& a, const Value& b, std::size_t least) {
     return first != fewer->end() && one_longer(*first, *other, least) && std::equal(first + 1, fewer->end(), other + 1);
   }
   return !a.is_object() && fewer->size() >= least && more->size() == fewer->size() + 1 &&
-         std::all_of(more->begin(), more->end(), [&](const Value& element) { return element == fewer->front(); }) &&
+         std::ranges::all_of(*more, [&](const Value& element) { return element == fewer->front(); }) &&
          std::equal(fewer->begin(), fewer->end(), more->begin());
 }
 
@@ -124,7 +124,7 @@ class Comparison {
       if (value != nullptr && answered) request.answered = history_.value(op);
       std::vector<Request>& known = value == nullptr ? takes_ : puts_;
       const auto same = [&](const Request& other) { return other.answered == request.answered && alike(*other.asked, asked); };
-      if (std::any_of(known.begin(), known.end(), same)) continue;
+      if (std::ranges::any_of(known, same)) continue;
       if (known.size() == kRequestsMax) return false;
       known.push_back(request);
     }
@@ -193,7 +193,7 @@ class Comparison {
 
   std::optional<Object> same_as() {
     if (!note_empty()) return std::nullopt;
-    const std::size_t most = *std::max_element(put_.begin(), put_.end()), alike_from = history_.header().user->alike_from();
+    const std::size_t most = *std::ranges::max_element(put_), alike_from = history_.header().user->alike_from();
     if (most > alike_from && !grows_evenly(alike_from)) return std::nullopt;
     bool queue = true, stack = true, list = !history_.transactional(), reversed = list;
     std::string fewer = initial_, all, without_first = initial_;  // the states of x1 ... xn-1, x1 ... xn and x2 ... xn

@@ -39,7 +39,7 @@ Result<Duration, std::string> duration_of(std::string_view text) {
   const std::string_view number = text.substr(0, text.find_first_not_of("0123456789."));
   std::string_view name = text.substr(number.size());
   if (name.size() > 1 && name.front() == ' ') name.remove_prefix(1);
-  const auto unit = std::find_if(kNamedUnits.begin(), kNamedUnits.end(), [&](const NamedUnit& known) { return known.name == name; });
+  const auto unit = std::ranges::find_if(kNamedUnits, [&](const NamedUnit& known) { return known.name == name; });
   if (number.empty() || number == "." || number.find('.') != number.rfind('.') || (!name.empty() && unit == kNamedUnits.end())) {
     return wrong("a duration such as 500ms or 1.5s (ns, us, ms, s, min, h), or a number in the unit of the history's times");
   }

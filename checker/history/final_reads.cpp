@@ -160,9 +160,9 @@ std::vector<OpId> settled_reads(const History& history, Time after) {
   if (history.empty() || history.transactional()) return {};
   const std::vector<OpId> last = last_writes(history);
   const std::span<const Time> calls = history.columns().call.all();
-  const Time begin = *std::min_element(calls.begin(), calls.end());
+  const Time begin = *std::ranges::min_element(calls);
   const auto returned = [&](OpId write) { return write == kNoOp ? std::numeric_limits<Time>::min() : history.response(write); };
-  const OpId last_of_all = *std::max_element(last.begin(), last.end(), [&](OpId a, OpId b) { return returned(a) < returned(b); });
+  const OpId last_of_all = *std::ranges::max_element(last, [&](OpId a, OpId b) { return returned(a) < returned(b); });
   std::vector<OpId> reads;
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i), write = history.kind(op) == Kind::scan ? last_of_all : last[index(history.key(op))];

@@ -15,7 +15,7 @@ inline constexpr std::string_view kInitialSpellingNote = "assumed that the initi
 /// True for the words that textbooks use for "no value yet".
 [[nodiscard]] inline bool is_nil_word(std::string_view word) {
   constexpr std::array<std::string_view, 11> kWords{"NIL", "nil", "Nil", "NULL", "Null", "None", "none", "NONE", "⊥", "⟂", "∅"};
-  return std::find(kWords.begin(), kWords.end(), word) != kWords.end();
+  return std::ranges::contains(kWords, word);
 }
 
 /// True if a read of the initial value should be displayed with the file's own spelling, such as NIL, instead of "-".

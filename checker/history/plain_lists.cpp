@@ -25,7 +25,7 @@ class PlainLists {
 
   ListFinding run() {
     const auto any_read = [&](bool (PlainLists::*is_wrong)(OpId)) {
-      const auto wrong = std::find_if(reads_.begin(), reads_.end(), [&](OpId read) { return (this->*is_wrong)(read); });
+      const auto wrong = std::ranges::find_if(reads_, [&](OpId read) { return (this->*is_wrong)(read); });
       if (wrong != reads_.end()) found_.read = *wrong;
       return wrong != reads_.end();
     };
@@ -54,7 +54,7 @@ class PlainLists {
       if (history_.status(id_at<OpId>(i)) != Status::fail) operations.push_back(id_at<OpId>(i));
     }
     const auto place = [&](OpId op) { return std::tuple(history_.process(op), history_.timed() ? history_.call(op) : 0, op); };
-    std::sort(operations.begin(), operations.end(), [&](OpId a, OpId b) { return place(a) < place(b); });
+    std::ranges::sort(operations, [&](OpId a, OpId b) { return place(a) < place(b); });
     std::map<std::pair<ProcessId, KeyId>, OpId> last_on_key;
     OpId last = kNoOp;
     for (std::size_t rank = 0; rank < operations.size(); ++rank) {
@@ -149,7 +149,7 @@ class PlainLists {
     for (const OpId append : search(read, 0, &Facts::previous)) must_see_[history_.key(append)].push_back(append);
     const std::set<OpId> shown(facts_[index(read)].shown.begin(), facts_[index(read)].shown.end());
     const std::vector<OpId>& due = must_see_[history_.key(read)];
-    const auto missed = std::find_if(due.begin(), due.end(), [&](OpId append) { return !shown.contains(append); });
+    const auto missed = std::ranges::find_if(due, [&](OpId append) { return !shown.contains(append); });
     if (missed == due.end() || facts_[index(read)].ambiguous) return false;
     close_cycle({read, *missed, By::missed});
     return true;

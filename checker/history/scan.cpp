@@ -92,7 +92,7 @@ std::string wrong_rows(const Scan& scan, const Value& answer) {
     return row.as_array() != nullptr && row.as_array()->size() == 2 && is_key(row.as_array()->front()) && !holds_object(row);
   };
   const Value::Array* const rows = answer.as_array();
-  if (rows == nullptr || !std::all_of(rows->begin(), rows->end(), is_row))
+  if (rows == nullptr || !std::ranges::all_of(*rows, is_row))
     return "a scan returned " + cut_text(answer) +
            R"(; expected a list of pairs such as [["b",1]], a list of objects with only the fields "key" and "value", )"
            R"(or a map such as {"b":1}. A map is accepted only if each of its keys is written in the history or has an initial value)";
@@ -105,10 +105,10 @@ std::string wrong_rows(const Scan& scan, const Value& answer) {
     return scan.descending ? b.as_array()->front() < a.as_array()->front() : a.as_array()->front() < b.as_array()->front();
   };
   const auto same = [](const Value& a, const Value& b) { return a.as_array()->front() == b.as_array()->front(); };
-  if (scan.limit == 0 || std::is_sorted(rows->begin(), rows->end(), less)) return "";
+  if (scan.limit == 0 || std::ranges::is_sorted(*rows, less)) return "";
   Value::Array sorted = *rows;
-  std::sort(sorted.begin(), sorted.end(), less);
-  if (std::adjacent_find(sorted.begin(), sorted.end(), same) != sorted.end()) return "";  // a violation in any order
+  std::ranges::sort(sorted, less);
+  if (std::ranges::adjacent_find(sorted, same) != sorted.end()) return "";  // a violation in any order
   return "a scan with a limit returned the rows " + cut_text(answer) + "; expected their keys in " +
          (scan.descending ? "descending order" : R"(ascending order, or "descending":true in the request)");
 }

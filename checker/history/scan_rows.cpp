@@ -10,7 +10,7 @@ namespace clio {
 namespace {
 
 const Value* member_among(const Value& row, std::initializer_list<const char*> names) {
-  const auto name = std::find_if(names.begin(), names.end(), [&](const char* one) { return row.member(one) != nullptr; });
+  const auto name = std::ranges::find_if(names, [&](const char* one) { return row.member(one) != nullptr; });
   return name == names.end() ? nullptr : row.member(*name);
 }
 
@@ -65,9 +65,9 @@ std::optional<Value> rows_as_pairs(const History& history, OpId scan, std::optio
       pairs.emplace_back(Value::Array{keys->key(name), value});
     });
     if (!are_known) return std::nullopt;
-    std::sort(pairs.begin(), pairs.end());
+    std::ranges::sort(pairs);
     const Value* const descending = history.values().at(history.expected(scan), small).member("descending");
-    if (descending != nullptr && *descending == Value(true)) std::reverse(pairs.begin(), pairs.end());
+    if (descending != nullptr && *descending == Value(true)) std::ranges::reverse(pairs);
     return Value(std::move(pairs));
   }
   if (rows.as_array() == nullptr || rows.as_array()->empty()) return std::nullopt;

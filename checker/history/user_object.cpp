@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "checker/history/value_bytes.hpp"
+#include "checker/support/sort_and_unique.hpp"
 
 namespace clio {
 
@@ -75,7 +76,7 @@ bool UserStates::apply_next(OpId op) {
     return h.expected(other) == h.expected(op) && h.value(other) == h.value(op) && h.status(other) == h.status(op) &&
            h.success(other) == h.success(op) && (h.process(other) == h.process(op) || !h.header().user->asks_who());
   };
-  if (std::any_of(idle_.begin(), idle_.end(), same)) return true;
+  if (std::ranges::any_of(idle_, same)) return true;
   UserObject::Server::Reply reply;
   bool right = false;
   const auto ask = [&](UserObject::Call call) {
@@ -98,14 +99,13 @@ bool UserStates::apply(OpId op) {
   std::vector<std::string> after;
   for (const std::string& state : states_) step(*server_, state, *history_, op, after);
   if (after.empty()) return false;
-  std::sort(after.begin(), after.end());
-  after.erase(std::unique(after.begin(), after.end()), after.end());
+  sort_and_unique(after);
   states_ = std::move(after);
   return true;
 }
 
 std::strong_ordering operator<=>(const UserStates& a, const UserStates& b) {
-  const auto [one, other] = std::mismatch(a.states_.begin(), a.states_.end(), b.states_.begin(), b.states_.end());
+  const auto [one, other] = std::ranges::mismatch(a.states_, b.states_);
   if (one == a.states_.end() || other == b.states_.end()) return a.states_.size() <=> b.states_.size();
   return one->compare(*other) <=> 0;
 }

@@ -125,16 +125,16 @@ void sort(std::string& list) {
   char* const elements = list.data() + 1 + sizeof sizes;
   std::vector<std::int64_t> numbers(sizes.list);  // lighter to move than texts
   const char* next = elements;
-  if (std::all_of(numbers.begin(), numbers.end(), [&](std::int64_t& number) { return take_integer(next, number); })) {
-    if (std::is_sorted(numbers.begin(), numbers.end())) return;
-    std::sort(numbers.begin(), numbers.end());
+  if (std::ranges::all_of(numbers, [&](std::int64_t& number) { return take_integer(next, number); })) {
+    if (std::ranges::is_sorted(numbers)) return;
+    std::ranges::sort(numbers);
     char* out = elements;
     for (const std::int64_t number : numbers) out = put_integer(number, out);
     return;
   }
   std::vector<std::string_view> items;
   while (!rest.empty()) items.push_back(take_value(rest));
-  std::sort(items.begin(), items.end(), precedes);
+  std::ranges::sort(items, precedes);
   std::string sorted(list.data(), elements);
   for (const std::string_view item : items) sorted += item;
   list = std::move(sorted);

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <iterator>
 #include <span>
 #include <unordered_set>
@@ -38,7 +39,7 @@ struct Ranked {
 };
 
 /// A merge sort, because a history is nearly in order already.
-void sort_by_rank(std::vector<Ranked>& items) { std::stable_sort(items.begin(), items.end()); }
+void sort_by_rank(std::vector<Ranked>& items) { std::ranges::stable_sort(items, std::less()); }
 
 std::span<const Ranked> with_rank(const std::vector<Ranked>& sorted, std::int64_t rank) {
   const auto [first, end] = std::equal_range(sorted.data(), sorted.data() + sorted.size(), Ranked{rank});
@@ -103,7 +104,7 @@ class KeyUpdates {
   /// True if the key may have had the value that the read saw at the read's version.
   [[nodiscard]] bool may_explain(OpId read) const {
     const std::int64_t seen = *of_read(history_, read);
-    const auto newer = std::upper_bound(chain_.begin(), chain_.end(), Ranked{seen});
+    const auto newer = std::ranges::upper_bound(chain_, Ranked{seen}, std::less());
     if (may_have_seen(history_, read, value_before(newer, read))) return true;
     if (newer != chain_.begin() && (newer - 1)->rank == seen) return false;
     const std::size_t expected = unversioned_values_.count(compared_value(history_, read));
@@ -112,7 +113,7 @@ class KeyUpdates {
 
   /// Precondition: the update has a version.
   [[nodiscard]] bool may_repeat_value(OpId update) const {
-    const auto same = std::lower_bound(chain_.begin(), chain_.end(), Ranked{*history_.version(update)});
+    const auto same = std::ranges::lower_bound(chain_, Ranked{*history_.version(update)}, std::less());
     return value_before(same, update) == history_.value(update) || unversioned_values_.contains(history_.value(update));
   }
 
@@ -129,7 +130,7 @@ class KeyUpdates {
  private:
   /// Returns the updates with the highest version that is not above this one.
   [[nodiscard]] std::span<const Ranked> newest_up_to(std::int64_t version) const {
-    const auto newer = std::upper_bound(chain_.begin(), chain_.end(), Ranked{version});
+    const auto newer = std::ranges::upper_bound(chain_, Ranked{version}, std::less());
     return newer == chain_.begin() ? std::span<const Ranked>() : with_rank(chain_, (newer - 1)->rank);
   }
 
@@ -141,7 +142,7 @@ class KeyUpdates {
 
   [[nodiscard]] bool is_followed_by_own_update(OpId read, std::span<const Ranked> updates) const {
     const auto is_own = [&](const Ranked& one) { return one.op > read && history_.transaction(one.op) == history_.transaction(read); };
-    return std::any_of(updates.begin(), updates.end(), is_own);
+    return std::ranges::any_of(updates, is_own);
   }
 
   /// True for a compare-and-set of a value to itself, if another update may have created its version.
@@ -157,7 +158,7 @@ class KeyUpdates {
   }
 
   [[nodiscard]] bool precedes_all(OpId read, std::span<const Ranked> updates) const {
-    return std::all_of(updates.begin(), updates.end(), [&](const Ranked& update) {
+    return std::ranges::all_of(updates, [&](const Ranked& update) {
       if (history_.timed()) return history_.response(read) <= history_.call(update.op);
       return history_.process(read) == history_.process(update.op) && read < update.op;
     });
@@ -272,7 +273,7 @@ class LateReads {
   [[nodiscard]] std::int64_t seen_by(OpId read) const { return *of_read(history_, read); }
   /// Describes the operations that have at least the version that the read saw.
   [[nodiscard]] const Tail& reached_by(OpId read) const {
-    return tail_at(std::lower_bound(by_version_.begin(), by_version_.end(), Ranked{seen_by(read)}));
+    return tail_at(std::ranges::lower_bound(by_version_, Ranked{seen_by(read)}, std::less()));
   }
   [[nodiscard]] bool fits(OpId read, OpId other) const { return may_have_seen(history_, read, history_.value(other)); }
 
@@ -283,7 +284,7 @@ class LateReads {
 
   /// True if an earlier unversioned update has the read's value, and may have come after the read's version.
   [[nodiscard]] bool misses_unversioned_repetition(OpId read) const {
-    return std::any_of(possibly_.unversioned.begin(), possibly_.unversioned.end(), [&](OpId update) {
+    return std::ranges::any_of(possibly_.unversioned, [&](OpId update) {
       if (update == kNoOp || !fits(read, update)) return false;
       const Tail& reached = reached_by(read);
       if (history_.transactional() && history_.response(update) >= reached.first_response) return true;  // it may follow a read
@@ -299,14 +300,14 @@ class LateReads {
   }
 
   [[nodiscard]] bool misses_an_unversioned_change(OpId read) const {
-    return std::any_of(surely_.unversioned.begin(), surely_.unversioned.end(), [&](OpId update) {
+    return std::ranges::any_of(surely_.unversioned, [&](OpId update) {
       return update != kNoOp && history_.call(update) > reached_by(read).first_response && !fits(read, update);
     });
   }
 
   [[nodiscard]] bool misses_a_versioned_change(OpId read) const {
     if (surely_.highest_created > seen_by(read)) return true;
-    const Tail& newer = tail_at(std::upper_bound(by_version_.begin(), by_version_.end(), Ranked{seen_by(read)}));
+    const Tail& newer = tail_at(std::ranges::upper_bound(by_version_, Ranked{seen_by(read)}, std::less()));
     OpId change = newer.first_with_value;
     if (change != kNoOp && fits(read, change)) change = newer.first_with_other_value;
     return change != kNoOp && !fits(read, change) && history_.version(change) <= surely_.highest;
@@ -324,7 +325,7 @@ bool may_have_late_reads(const History& history, const OnKey& key, const std::ve
   const auto may_change_nothing = [&](OpId op) {
     return history.status(op) == Status::ok && (shared[index(op)] || !of_update(history, op));
   };
-  return history.timed() && std::any_of(key.updates.begin(), key.updates.end(), may_change_nothing);
+  return history.timed() && std::ranges::any_of(key.updates, may_change_nothing);
 }
 
 }  // namespace
@@ -340,7 +341,7 @@ std::vector<bool> updates_with_shared_versions(const History& history) {
     return history.transaction(same.front().op) == history.transaction(same.back().op);
   };
   std::vector<Ranked> sharing;
-  std::remove_copy_if(updates.begin(), updates.end(), std::back_inserter(sharing), is_only_one);
+  std::ranges::remove_copy_if(updates, std::back_inserter(sharing), is_only_one);
   std::vector<bool> shared(history.size());
   std::vector<Ranked> writes;
   for (const Ranked& update : sharing) {
@@ -366,11 +367,11 @@ std::vector<bool> updates_with_shared_versions(const History& history) {
     }
   }
   const auto changes_value = [&](const Ranked& write) { return is_sole[index(write.op)] && !repeats[index(write.op)]; };
-  std::copy_if(writes.begin(), writes.end(), std::back_inserter(changes), changes_value);
+  std::ranges::copy_if(writes, std::back_inserter(changes), changes_value);
   const auto show_two_counters = [&](const Ranked& a, const Ranked& b) {
     return a.rank == b.rank && history.key(a.op) != history.key(b.op) && history.transaction(a.op) != history.transaction(b.op);
   };
-  if (std::adjacent_find(changes.begin(), changes.end(), show_two_counters) != changes.end()) return shared;
+  if (std::ranges::adjacent_find(changes, show_two_counters) != changes.end()) return shared;
   for (const Ranked& write : writes) shared[index(write.op)] = repeats[index(write.op)];
   return shared;
 }

@@ -100,7 +100,7 @@ class CallParser {
 std::vector<Call> calls_of(const History& history) {
   std::vector<OpId> order(history.size());
   for (std::size_t i = 0; i < order.size(); ++i) order[i] = id_at<OpId>(i);
-  if (history.timed()) std::stable_sort(order.begin(), order.end(), [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
+  if (history.timed()) std::ranges::stable_sort(order, [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
   std::vector<Call> calls;
   calls.reserve(order.size());
   for (const OpId op : order) calls.push_back(CallParser(history, op).parse());

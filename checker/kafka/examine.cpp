@@ -65,7 +65,7 @@ class Examiner {
     for (const auto& [key, log] : logs_) check_unpolled(key, log);
     Report report{.faults = {}, .doubt = doubt()};
     const auto is_known_to_maelstrom = [](const auto& entry) { return entry.second.example.stricter.empty(); };
-    const bool maelstrom_rejects = doubtful_ != 0 || std::any_of(found_.begin(), found_.end(), is_known_to_maelstrom);
+    const bool maelstrom_rejects = doubtful_ != 0 || std::ranges::any_of(found_, is_known_to_maelstrom);
     for (auto& [fault, cases] : found_) {
       if (maelstrom_rejects && fault != Fault::unsent_message) cases.example.stricter = {};  // a crash hides the other faults
       report.faults.push_back(std::move(cases));
@@ -326,8 +326,7 @@ class Examiner {
   /// A committed offset may be old, 0 for a new key, or the one after the last processed. It must not pass a message that nobody has had.
   void check_committed(OpId assign, const std::string& key, Offset committed) {
     const Log& log = logs_[key];
-    const auto later =
-        std::partition_point(log.commits.begin(), log.commits.end(), [&](const auto& commit) { return !precedes(assign, commit.first); });
+    const auto later = std::ranges::partition_point(log.commits, [&](const auto& commit) { return !precedes(assign, commit.first); });
     const bool none = later == log.commits.begin();
     const Offset highest = none ? -1 : std::prev(later)->second;
     const auto passed = log.known.upper_bound(highest);

@@ -133,7 +133,7 @@ class Search {
       Finding finding = check_prefix(end);
       if (finding.answer != Answer::violated) return finding.answer == Answer::satisfied;
       const KeyId key = history_.key(finding.core.front());
-      const bool is_on_one_key = std::all_of(finding.core.begin(), finding.core.end(), [&](OpId op) { return history_.key(op) == key; });
+      const bool is_on_one_key = std::ranges::all_of(finding.core, [&](OpId op) { return history_.key(op) == key; });
       if (!blame(std::move(finding.core)) || violations == violations_max) return false;
       if (violations > 0 && violations_max == kAnyNumber) start_sweep(is_on_one_key ? Lanes::one_for_each_key : Lanes::one_for_all_keys);
     }
@@ -154,7 +154,7 @@ class Search {
   /// Activates the narrowest sweep of these lanes that is not yet active.
   void start_sweep(Lanes lanes) {
     const auto is_next = [&](const Sweep& sweep) { return sweep.lanes == lanes && !sweep.done; };
-    const auto next = std::find_if(sweeps_.begin(), sweeps_.end(), is_next);
+    const auto next = std::ranges::find_if(sweeps_, is_next);
     if (next != sweeps_.end()) next->done = decided_;
   }
 
@@ -191,7 +191,7 @@ class Search {
     const std::size_t blamed_before = blamed_.size();
     for (const std::span<const OpId> lane : windows_.lanes(sweep.lanes)) {
       const auto place_of = [&](std::size_t rank) {
-        const auto found = std::partition_point(lane.begin(), lane.end(), [&](OpId op) { return windows_.rank(op) < rank; });
+        const auto found = std::ranges::partition_point(lane, [&](OpId op) { return windows_.rank(op) < rank; });
         return static_cast<std::size_t>(found - lane.begin());
       };
       sweep_lane(lane.first(place_of(end)), place_of(*sweep.done), sweep.width);
@@ -219,13 +219,12 @@ class Search {
 
   /// Returns false if nothing could be blamed.
   bool blame_in(std::span<const OpId> part) {
-    if (std::none_of(part.begin(), part.end(), [&](OpId op) { return extent_ == Extent::disjoint || is_answered(op); })) return false;
+    if (std::ranges::none_of(part, [&](OpId op) { return extent_ == Extent::disjoint || is_answered(op); })) return false;
     std::vector<std::vector<OpId>> cores = checks_.cores_in(part, causal::Wanted::several);
-    std::sort(cores.begin(), cores.end(),
-              [&](const auto& a, const auto& b) { return windows_.rank(latest_of(a)) < windows_.rank(latest_of(b)); });
+    std::ranges::sort(cores, [&](const auto& a, const auto& b) { return windows_.rank(latest_of(a)) < windows_.rank(latest_of(b)); });
     bool has_blamed = false;
     for (std::vector<OpId>& core : cores) {
-      const bool is_intact = std::all_of(core.begin(), core.end(), [&](OpId op) { return is_kept_[index(op)]; });
+      const bool is_intact = std::ranges::all_of(core, [&](OpId op) { return is_kept_[index(op)]; });
       if (is_intact && blame(std::move(core))) has_blamed = true;
     }
     return has_blamed;
@@ -235,13 +234,13 @@ class Search {
     std::vector<OpId> operations;
     // A failed compare-and-set would need all writes of its key.
     const auto is_wanted = [&](OpId op) { return is_kept_[index(op)] && !is_failed_cas(history_, op); };
-    std::copy_if(window.begin(), window.end(), std::back_inserter(operations), is_wanted);
+    std::ranges::copy_if(window, std::back_inserter(operations), is_wanted);
     return windows_.closed(std::move(operations));
   }
 
   [[nodiscard]] OpId latest_of(std::span<const OpId> operations) const {
     const auto order = [&](OpId op) { return std::pair(is_answered(op), windows_.rank(op)); };
-    return *std::max_element(operations.begin(), operations.end(), [&](OpId a, OpId b) { return order(a) < order(b); });
+    return *std::ranges::max_element(operations, [&](OpId a, OpId b) { return order(a) < order(b); });
   }
 
   /// Removes an operation of the core from the later checks. Returns false if that is not possible.
@@ -267,7 +266,7 @@ class Search {
     const auto found = blamed_.find(windows_.rank(read));
     if (found == blamed_.end()) return;
     const std::vector<OpId>& core = found->second.counterexample;
-    if (!std::binary_search(core.begin(), core.end(), conflicting)) return;  // it has been blamed again, for another reason
+    if (!std::ranges::binary_search(core, conflicting)) return;  // it has been blamed again, for another reason
     is_kept_[index(read)] = true;
     blamed_.erase(found);
   }
@@ -279,9 +278,9 @@ class Search {
         explained && std::all_of(explained->operations.begin(), explained->operations.end(), [&](OpId op) { return is_kept_[index(op)]; });
     if (is_part) core = explained->operations;
     is_listed_.resize(history_.size());
-    if (std::none_of(core.begin(), core.end(), [&](OpId op) { return is_listed_[index(history_.transaction(op))]; })) {
+    if (std::ranges::none_of(core, [&](OpId op) { return is_listed_[index(history_.transaction(op))]; })) {
       for (const OpId op : core) is_listed_[index(history_.transaction(op))] = true;
-      const bool has_suspect = is_part && std::binary_search(core.begin(), core.end(), explained->blamed);
+      const bool has_suspect = is_part && std::ranges::binary_search(core, explained->blamed);
       const OpId blamed = has_suspect ? explained->blamed : latest_of(core);
       blamed_[windows_.rank(blamed)] = {blamed, core};
     }
@@ -305,7 +304,7 @@ class Search {
     Removal::Kept kept = removal.start();
     const std::vector<OpId>& operations = removal.operations();
     for (std::size_t i = 0; i < operations.size(); ++i) {
-      if (operations[i] == update || !std::binary_search(on_key.begin(), on_key.end(), operations[i])) kept[i] = 0;
+      if (operations[i] == update || !std::ranges::binary_search(on_key, operations[i])) kept[i] = 0;
     }
     removal.trim(kept);
     for (std::size_t i = 0; i < operations.size(); ++i) is_kept_[index(operations[i])] = kept[i] != 0;

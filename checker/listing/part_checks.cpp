@@ -132,9 +132,9 @@ std::vector<OpId> PartChecks::checkable(std::vector<OpId> core) const {
 
 std::vector<OpId> PartChecks::with_fewest_reads(std::vector<OpId> core) {
   std::vector<OpId> reads, updates;
-  std::partition_copy(core.begin(), core.end(), std::back_inserter(reads), std::back_inserter(updates),
-                      [&](OpId op) { return is_answered_read(history_, op); });
-  std::sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return windows_.rank(a) < windows_.rank(b); });
+  std::ranges::partition_copy(core, std::back_inserter(reads), std::back_inserter(updates),
+                              [&](OpId op) { return is_answered_read(history_, op); });
+  std::ranges::sort(reads, [&](OpId a, OpId b) { return windows_.rank(a) < windows_.rank(b); });
   // The reads from `open` on are necessary. Each success doubles the number of reads that the next attempt removes.
   for (std::size_t open = reads.size(), step = 1; open > 0 && reads.size() > 1 && used() < 1;) {
     step = std::min({step, open, reads.size() - 1});
@@ -203,7 +203,7 @@ std::optional<Counterexample> PartChecks::explanation_of(std::span<const OpId> o
   for (Edge& edge : found->cycle) {
     if (edge.key) {
       const std::vector<OpId> all = all_operations(copy.history);
-      const OpId on_key = *std::find_if(all.begin(), all.end(), [&](OpId op) { return copy.history.key(op) == *edge.key; });
+      const OpId on_key = *std::ranges::find_if(all, [&](OpId op) { return copy.history.key(op) == *edge.key; });
       edge.key = history_.key(copy.origin[index(on_key)]);
     }
     edge.from = copy.origin[index(edge.from)];

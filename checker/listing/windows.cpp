@@ -33,7 +33,7 @@ std::vector<OpId> participants_by_response(const BaseRelations& relations) {
     if (!relations.participates(op)) continue;
     moments.emplace_back(!history.timed() ? 0 : relations.optional(op) ? history.call(op) : history.response(op), op);
   }
-  std::stable_sort(moments.begin(), moments.end());  // fast on nearly sorted input
+  std::ranges::stable_sort(moments);  // fast on nearly sorted input
   std::vector<OpId> operations;
   operations.reserve(moments.size());
   for (const auto& [time, op] : moments) operations.push_back(op);
@@ -66,7 +66,7 @@ std::vector<OpId> Windows::closed(std::vector<OpId> operations) const {
   const History& history = relations_.history();
   if (closure_ == Closure::sources) return causal::closed_under_candidates(causal::Candidates(relations_, model_), std::move(operations));
   const auto add_updates = [&](std::span<const OpId> among) {
-    std::copy_if(among.begin(), among.end(), std::back_inserter(operations), [&](OpId op) { return !is_read(history, op); });
+    std::ranges::copy_if(among, std::back_inserter(operations), [&](OpId op) { return !is_read(history, op); });
   };
   if (closure_ == Closure::everything) {
     add_updates(ranked_);

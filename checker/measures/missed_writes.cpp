@@ -22,6 +22,7 @@
 #include "checker/engines/elements.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
+#include "checker/support/sort_and_unique.hpp"
 
 namespace clio {
 namespace {
@@ -43,19 +44,18 @@ class MissedWrites {
     std::vector<ValueId> returned;
     returned.reserve(reads.size());
     for (const OpId read : reads) returned.push_back(history_.value(read));
-    std::sort(returned.begin(), returned.end());
-    returned.erase(std::unique(returned.begin(), returned.end()), returned.end());
+    sort_and_unique(returned);
 
     using Start = std::pair<ValueId, ReadLevel>;
     std::vector<std::pair<Start, ReadLevel>> sources;  // by value and call: the latest end so far
-    if (std::binary_search(returned.begin(), returned.end(), history_.initial(key))) {
+    if (std::ranges::binary_search(returned, history_.initial(key))) {
       sources.push_back({{history_.initial(key), -kAboveAllLevels}, -kAboveAllLevels});
     }
     for (const OpId write : writes) {
       const ValueId value = history_.value(write);
-      if (std::binary_search(returned.begin(), returned.end(), value)) sources.push_back({{value, call(write)}, settled(write)});
+      if (std::ranges::binary_search(returned, value)) sources.push_back({{value, call(write)}, settled(write)});
     }
-    std::sort(sources.begin(), sources.end());
+    std::ranges::sort(sources);
     for (std::size_t i = 1; i < sources.size(); ++i) {
       if (sources[i].first.first == sources[i - 1].first.first) sources[i].second = std::max(sources[i].second, sources[i - 1].second);
     }
@@ -63,7 +63,7 @@ class MissedWrites {
     Levels levels;
     for (const OpId read : reads) {
       const Start limit{history_.value(read), settled(read)};
-      const auto later = std::partition_point(sources.begin(), sources.end(), [&](const auto& source) { return source.first <= limit; });
+      const auto later = std::ranges::partition_point(sources, [&](const auto& source) { return source.first <= limit; });
       if (later != sources.begin() && std::prev(later)->first.first == limit.first) levels.emplace_back(std::prev(later)->second, read);
     }
     prepare(levels);
@@ -75,7 +75,7 @@ class MissedWrites {
     Levels levels;
     for (const OpId read : reads) levels.emplace_back(number(history_.value(read)), read);
     prepare(levels);
-    std::sort(adds.begin(), adds.end(), [&](OpId a, OpId b) { return std::pair(settled(a), a) < std::pair(settled(b), b); });
+    std::ranges::sort(adds, [&](OpId a, OpId b) { return std::pair(settled(a), a) < std::pair(settled(b), b); });
     ReadLevel sum = number(history_.initial(key));
     for (const OpId add : adds) {
       const ReadLevel delta = history_.status(add) == Status::ok ? number(history_.value(add)) : 0;
@@ -86,8 +86,8 @@ class MissedWrites {
 
   void of_elements(std::vector<OpId>& writes, std::vector<OpId>& reads) {
     const auto place = [&](OpId op) { return std::tuple(history_.value(op), settled(op), op); };
-    std::sort(writes.begin(), writes.end(), [&](OpId a, OpId b) { return place(a) < place(b); });
-    std::sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return call(a) < call(b); });
+    std::ranges::sort(writes, [&](OpId a, OpId b) { return place(a) < place(b); });
+    std::ranges::sort(reads, [&](OpId a, OpId b) { return call(a) < call(b); });
     std::unordered_map<ValueId, Element> elements;
     for (std::uint32_t i = 0; i < writes.size(); ++i) {
       elements.try_emplace(history_.value(writes[i]), Element{.begin = i}).first->second.end = i + 1;
@@ -110,7 +110,7 @@ class MissedWrites {
         const OpId write = writes[i];
         // A read that shows the opposite misses the write, unless it overlaps or follows an opposite write that may have come later.
         const bool shown = history_.kind(write) == Kind::remove;
-        const auto open = std::partition_point(own.begin(), own.end(), [&](OpId other) { return settled(other) < call(write); });
+        const auto open = std::ranges::partition_point(own, [&](OpId other) { return settled(other) < call(write); });
         const ReadLevel until = first_calls[shown ? 0 : 1][static_cast<std::size_t>(open - own.begin())];
         note(write, last_in_runs(whole, runs[history_.object() == Object::list ? i : element.begin], shown, until));
         note(write, last_in_runs(element.asked[shown ? 1 : 0], {}, false, until));
@@ -142,14 +142,14 @@ class MissedWrites {
 
   /// Sorts by level, and replaces each read by the last called one up to it.
   void prepare(Levels& levels) const {
-    std::sort(levels.begin(), levels.end());
+    std::ranges::sort(levels);
     for (std::size_t i = 1; i < levels.size(); ++i) {
       if (call(levels[i].second) < call(levels[i - 1].second)) levels[i].second = levels[i - 1].second;
     }
   }
 
   static OpId last_below(const Levels& levels, ReadLevel level) {
-    const auto above = std::partition_point(levels.begin(), levels.end(), [&](const auto& entry) { return entry.first < level; });
+    const auto above = std::ranges::partition_point(levels, [&](const auto& entry) { return entry.first < level; });
     return above == levels.begin() ? kNoOp : std::prev(above)->second;
   }
 
@@ -179,9 +179,9 @@ class MissedWrites {
 
   /// The last called read that settled before `until`, among those inside the runs or among those outside.
   [[nodiscard]] OpId last_in_runs(const std::vector<OpId>& reads, const std::vector<ReadRun>& runs, bool inside, ReadLevel until) const {
-    const auto called_later = std::partition_point(reads.begin(), reads.end(), [&](OpId read) { return call(read) < until; });
+    const auto called_later = std::ranges::partition_point(reads, [&](OpId read) { return call(read) < until; });
     for (auto end = static_cast<std::size_t>(called_later - reads.begin()); end > 0;) {
-      const auto later = std::partition_point(runs.begin(), runs.end(), [&](const ReadRun& run) { return run.begin < end; });
+      const auto later = std::ranges::partition_point(runs, [&](const ReadRun& run) { return run.begin < end; });
       const ReadRun run = later == runs.begin() ? ReadRun{0, 0} : *std::prev(later);
       if ((end <= run.end) != inside) {
         end = inside ? run.end : run.begin;

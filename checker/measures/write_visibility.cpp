@@ -38,7 +38,7 @@ struct CounterSide {
 
   void count_into(LostWrites& lost) {
     if (!lowest_read || *lowest_read >= least) return;
-    std::sort(adds.begin(), adds.end(), std::greater<>());
+    std::ranges::sort(adds, std::greater<>());
     Amount explained = 0;
     for (std::size_t i = 0; i < adds.size() && explained < least - *lowest_read; ++i, ++lost.count) explained += adds[i];
     const Amount sum = lost.amount + std::min(explained, least - *lowest_read);

@@ -44,7 +44,7 @@ bool inflated_by_cas(const History& history, const Model& model, std::span<const
   const std::vector<OpId>& operations = closed.operations();
   if (operations.size() <= validate::kExplainedMax) return false;
   const BaseRelations relations(history);
-  return std::any_of(operations.begin(), operations.end(), [&](OpId op) { return is_ambiguous_cas(relations, op); });
+  return std::ranges::any_of(operations, [&](OpId op) { return is_ambiguous_cas(relations, op); });
 }
 
 std::optional<std::vector<OpId>> unambiguous_core(const History& history, const Model& model, const Decide& decide, const Budget& budget) {

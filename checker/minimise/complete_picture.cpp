@@ -29,10 +29,10 @@ void complete_picture(const History& history, const Model& model, const Decide& 
   constexpr std::size_t kDrawnMax = 16;
   std::vector<OpId>& shown = counterexample.shown;
   const std::vector<OpId>& core = counterexample.operations;
-  if (shown.empty() || std::includes(shown.begin(), shown.end(), core.begin(), core.end())) return;
+  if (shown.empty() || std::ranges::includes(shown, core)) return;
   if (!allows_alone(history, model, shown, decide, limits)) return;
   std::vector<OpId> all;
-  std::set_union(shown.begin(), shown.end(), core.begin(), core.end(), std::back_inserter(all));
+  std::ranges::set_union(shown, core, std::back_inserter(all));
   if (all.size() <= kDrawnMax) {
     shown = std::move(all);
   } else {

@@ -25,7 +25,7 @@ std::pair<std::vector<OpId>, Time> called_until(const History& history, Time end
   }
   if (operations.size() > kOperationsMax) {
     std::vector<Time> calls(operations.size());
-    std::transform(operations.begin(), operations.end(), calls.begin(), [&](OpId op) { return history.call(op); });
+    std::ranges::transform(operations, calls.begin(), [&](OpId op) { return history.call(op); });
     std::nth_element(calls.begin(), calls.begin() + kOperationsMax, calls.end());
     end = calls[kOperationsMax];
     std::erase_if(operations, [&](OpId op) { return history.call(op) > end; });
@@ -43,7 +43,7 @@ std::vector<OpId> earliest_core(const History& history, std::vector<OpId> core, 
   const std::pair<std::vector<OpId>, Time> until = called_until(history, last_answer);
   const AnswerPrefixes prefixes(history, kLinearizable, until.first);
   const std::vector<OpId>& answers = prefixes.answers();
-  const auto earlier = std::partition_point(answers.begin(), answers.end(), [&](OpId op) { return settled(history, op) < until.second; });
+  const auto earlier = std::ranges::partition_point(answers, [&](OpId op) { return settled(history, op) < until.second; });
 
   constexpr std::chrono::nanoseconds kTimeMax = std::chrono::seconds(1);
   const std::chrono::nanoseconds time = std::min(kTimeMax, limits.explain_time.value_or(kTimeMax * 4) / 4);

@@ -17,20 +17,20 @@
 #include "checker/history/parts.hpp"
 #include "checker/minimise/shrink.hpp"
 #include "checker/objects/small.hpp"
+#include "checker/support/sort_and_unique.hpp"
 #include "checker/validate/definition.hpp"
 
 namespace clio {
 namespace {
 
-bool keeps_element(const Projection& projection, const Value& value) {
-  return std::binary_search(projection.elements.begin(), projection.elements.end(), value);
-}
+bool keeps_element(const Projection& projection, const Value& value) { return std::ranges::binary_search(projection.elements, value); }
 
 /// The projection's operations without those that name another element.
 std::vector<OpId> kept_operations(const History& history, const Projection& projection) {
   std::vector<OpId> kept;
-  std::copy_if(projection.operations.begin(), projection.operations.end(), std::back_inserter(kept),
-               [&](OpId op) { return history.kind(op) == Kind::read || keeps_element(projection, history.value_at(history.value(op))); });
+  std::ranges::copy_if(projection.operations, std::back_inserter(kept), [&](OpId op) {
+    return history.kind(op) == Kind::read || keeps_element(projection, history.value_at(history.value(op)));
+  });
   return kept;
 }
 
@@ -39,7 +39,7 @@ Value projected_value(const History& history, const Projection& projection, cons
   if (row.status != Status::ok) return {};
   const Value::Array& all = *history.values().entry(row.value).as_array();
   Value::Array shown;
-  std::copy_if(all.begin(), all.end(), std::back_inserter(shown), [&](const Value& value) { return keeps_element(projection, value); });
+  std::ranges::copy_if(all, std::back_inserter(shown), [&](const Value& value) { return keeps_element(projection, value); });
   return {std::move(shown)};
 }
 
@@ -59,8 +59,7 @@ Projection projection_of_core(const History& history, std::span<const OpId> core
                    [&](const Value& value) { return named.find(value) == Elements::kNone; });
     }
   }
-  std::sort(elements.begin(), elements.end());
-  elements.erase(std::unique(elements.begin(), elements.end()), elements.end());
+  sort_and_unique(elements);
   for (const OpId op : all_operations(history)) {
     const bool wanted = is_read(history, op) ? in_core[index(op)] : on_key[index(history.key(op))];
     if (wanted && takes_part(history, op)) projection.operations.push_back(op);
@@ -80,9 +79,9 @@ bool narrow_if_violated(const History& history, const Model& model, Projection& 
   const Finding finding = decide(part.history, model, attempt);
   if (finding.answer != Answer::violated) return false;
   std::vector<OpId> core = in_whole(part, finding.core);
-  std::sort(core.begin(), core.end());
+  std::ranges::sort(core);
   projection.operations = part.origin;
-  std::erase_if(projection.operations, [&](OpId op) { return is_read(history, op) && !std::binary_search(core.begin(), core.end(), op); });
+  std::erase_if(projection.operations, [&](OpId op) { return is_read(history, op) && !std::ranges::binary_search(core, op); });
   return true;
 }
 
@@ -106,7 +105,7 @@ SubHistory projected(const History& history, const Projection& projection) {
 History projected_in_place(const History& history, const Projection& projection) {
   std::size_t next = 0;
   const auto retell = [&](Operation& row, HistoryBuilder& builder) {
-    if (!std::binary_search(projection.operations.begin(), projection.operations.end(), id_at<OpId>(next++))) {
+    if (!std::ranges::binary_search(projection.operations, id_at<OpId>(next++))) {
       row.status = Status::fail;
       row.response = row.call;
     }
@@ -147,7 +146,7 @@ void note_few_elements(const History& history, const History& projected, std::sp
     return projected.kind(op) == Kind::read && projected.status(op) == Status::ok &&
            shown_by(projected, op).size() < shown_by(history, op).size();
   };
-  if (std::none_of(operations.begin(), operations.end(), shortened)) return;
+  if (std::ranges::none_of(operations, shortened)) return;
   proof += (proof.empty() ? "" : "\n") + std::string("Irrelevant elements are omitted from the reads here.");
 }
 

@@ -73,8 +73,8 @@ bool must_precede(const History& history, const Model& model, OpId a, OpId b) {
 
 AnswerPrefixes::AnswerPrefixes(const History& history, const Model& model, std::vector<OpId> operations)
     : history_(&history), model_(&model), operations_(std::move(operations)) {
-  std::copy_if(operations_.begin(), operations_.end(), std::back_inserter(answers_), [&](OpId op) { return has_answer(history, op); });
-  std::sort(answers_.begin(), answers_.end(), [&](OpId a, OpId b) { return answered_earlier(history, a, b); });
+  std::ranges::copy_if(operations_, std::back_inserter(answers_), [&](OpId op) { return has_answer(history, op); });
+  std::ranges::sort(answers_, [&](OpId a, OpId b) { return answered_earlier(history, a, b); });
 }
 
 bool AnswerPrefixes::counts(OpId op, std::size_t count) const { return !answered_earlier(*history_, answers_[count - 1], op); }
@@ -82,7 +82,7 @@ bool AnswerPrefixes::counts(OpId op, std::size_t count) const { return !answered
 bool AnswerPrefixes::becomes_unknown(TxnId transaction, std::size_t count) const {
   const History& history = *history_;
   bool updates_with_answer = false;
-  auto op = std::lower_bound(operations_.begin(), operations_.end(), history.first_of(transaction));
+  auto op = std::ranges::lower_bound(operations_, history.first_of(transaction));
   for (; op != operations_.end() && history.transaction(*op) == transaction; ++op) {
     if (!has_answer(history, *op)) continue;
     if (counts(*op, count)) return false;
@@ -159,7 +159,7 @@ FirstWrong find_first_wrong(const AnswerPrefixes& prefixes, OpId hint, const Dec
     undecided = answer == Answer::unknown;
     if (!undecided) (answer == Answer::violated ? range.violated : range.fitting) = count;
   };
-  const auto before_hint = static_cast<std::size_t>(std::find(answers.begin(), answers.end(), hint) - answers.begin());
+  const auto before_hint = static_cast<std::size_t>(std::ranges::find(answers, hint) - answers.begin());
   const bool hinted = before_hint < answers.size();
   if (hinted && prefixes.model() == kLinearizable) apply_hint(prefixes, hint, range);
   if (hinted) {

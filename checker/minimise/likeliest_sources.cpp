@@ -29,7 +29,7 @@ std::optional<LikeliestViolation> violation_by(std::span<const OpId> readings, A
                                                const Model& model, std::span<const OpId> core, const Decide& decide, Budget& budget) {
   const History& history = sources.history();
   std::vector<OpId> operations;
-  std::copy_if(core.begin(), core.end(), std::back_inserter(operations), [&](OpId op) { return sets_register(history, op); });
+  std::ranges::copy_if(core, std::back_inserter(operations), [&](OpId op) { return sets_register(history, op); });
   std::map<OpId, OpId> source_of;
   for (const OpId reading : readings) {
     const OpId source = source_of[reading] = sources.source(reading, among);
@@ -140,16 +140,16 @@ OpId LikeliestSources::failed_source(OpId reading) const {
     const bool other_value = !is_failed_cas(h, op) && h.value(op) != h.value(latest);
     return other_value && h.response(latest) < h.call(op) && in_real_time_order(h, op, reading);
   };
-  return std::any_of(on_key.begin(), on_key.end(), between) ? kNoOp : latest;
+  return std::ranges::any_of(on_key, between) ? kNoOp : latest;
 }
 
 std::optional<LikeliestViolation> likeliest_violation(const LikeliestSources& sources, const Model& model, std::span<const OpId> core,
                                                       OpId suspect, const Decide& decide, Budget& budget) {
   const std::vector<OpId> alone{suspect};
   std::vector<OpId> all, until_suspect;
-  std::copy_if(core.begin(), core.end(), std::back_inserter(all), [&](OpId op) { return sources.relations().reads(op); });
-  std::copy_if(all.begin(), all.end(), std::back_inserter(until_suspect),
-               [&](OpId op) { return !earlier_in_program(sources.history(), suspect, op); });
+  std::ranges::copy_if(core, std::back_inserter(all), [&](OpId op) { return sources.relations().reads(op); });
+  std::ranges::copy_if(all, std::back_inserter(until_suspect),
+                       [&](OpId op) { return !earlier_in_program(sources.history(), suspect, op); });
   // Later readings come last: they mostly show that a timed-out write does not help, and that is no part of the story.
   const std::vector<std::pair<std::span<const OpId>, Among>> attempts{
       {alone, Among::all}, {until_suspect, Among::all}, {alone, Among::acknowledged}, {all, Among::all}, {all, Among::acknowledged}};
@@ -176,12 +176,11 @@ Shrunk with_likeliest_writes(const History& history, const Model& model, Shrunk 
   std::vector<OpId> stale{reading, overwriter};
   if (source != kInitialValue) stale.push_back(source);
   sort_and_unique(stale);
-  if (std::includes(operations.begin(), operations.end(), stale.begin(), stale.end())) return shrunk;
+  if (std::ranges::includes(operations, stale)) return shrunk;
   stale = Removal(history, model, stale).operations();
   if (decide(bare_part(history, stale).history, model, budget).answer != Answer::violated) return shrunk;
   Shrunk other = shrink(history, model, stale, decide, budget);
-  const bool shows_future =
-      std::any_of(operations.begin(), operations.end(), [&](OpId op) { return in_real_time_order(history, reading, op); });
+  const bool shows_future = std::ranges::any_of(operations, [&](OpId op) { return in_real_time_order(history, reading, op); });
   return other.minimal && (shows_future || other.operations.size() <= std::max(kFew, operations.size())) ? other : shrunk;
 }
 

@@ -375,8 +375,8 @@ class UserSpace final : public ObjectSpace {
   /// Of a set of single states.
   std::uint32_t id_of(std::u32string ids) {
     if (ids.empty()) return kNothing;
-    std::sort(ids.begin(), ids.end());
-    ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
+    std::ranges::sort(ids);
+    ids.erase(std::ranges::unique(ids).begin(), ids.end());
     return ids.size() == 1 ? static_cast<std::uint32_t>(ids.front()) : kSeveral | found_->sets.id_of(ids);
   }
 

@@ -15,6 +15,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <ranges>
 #include <utility>
 
 #include "checker/check.hpp"
@@ -49,7 +50,7 @@ class OutcomeSearch {
       }
       rows_.push_back(std::move(row));
     }
-    std::stable_sort(rows_.begin(), rows_.end(), [](const Row& a, const Row& b) { return a.refutes.size() > b.refutes.size(); });
+    std::ranges::stable_sort(rows_, [](const Row& a, const Row& b) { return a.refutes.size() > b.refutes.size(); });
   }
 
   Result<OutcomeTable, std::string> run() && {
@@ -58,7 +59,7 @@ class OutcomeSearch {
     settle_all();
     if (!not_applying_.empty()) return Unexpected(not_applying_);
     for (ModelOutcomes& column : table_.columns) {
-      if (std::find(column.answers.begin(), column.answers.end(), Answer::unknown) == column.answers.end()) column.why_unknown.clear();
+      if (!std::ranges::contains(column.answers, Answer::unknown)) column.why_unknown.clear();
     }
     sort_patterns();
     return std::move(table_);
@@ -119,7 +120,7 @@ class OutcomeSearch {
       const Answer answer = decide(row, pattern).answer;
       if (answer == Answer::unknown) return false;
       if (answer == Answer::violated) forbid(row, pattern);
-    } while (std::any_of(group.rbegin(), group.rend(), advance));
+    } while (std::ranges::any_of(std::views::reverse(group), advance));
     return true;
   }
 
@@ -136,7 +137,7 @@ class OutcomeSearch {
 
   void try_groups(const Row& row) {
     const std::vector<ReadGroup> groups = independent_groups(space_, relations_, *row.column->model);
-    if (groups.empty() || !std::all_of(groups.begin(), groups.end(), [&](const ReadGroup& group) { return try_group(row, group); })) return;
+    if (groups.empty() || !std::ranges::all_of(groups, [&](const ReadGroup& group) { return try_group(row, group); })) return;
     for (std::size_t outcome = 0; outcome < space_.size(); ++outcome) {
       if (row.column->answers[outcome] == Answer::unknown) allow(row, outcome);
     }
@@ -145,7 +146,7 @@ class OutcomeSearch {
   /// Decides the strongest models first, since they may prove the others. Then the weakest violated ones give their reason to the others.
   void settle(std::size_t outcome) {
     const auto open = [&](const Row& row) { return row.column->answers[outcome] == Answer::unknown; };
-    if (std::none_of(rows_.begin(), rows_.end(), open)) return;
+    if (std::ranges::none_of(rows_, open)) return;
     const ReadAnswers answers = space_.answers(outcome);
     std::vector<const Row*> violated;
     for (auto row = rows_.rbegin(); row != rows_.rend(); ++row) {
@@ -175,11 +176,11 @@ class OutcomeSearch {
 
   void sort_patterns() {
     std::vector<std::uint32_t> order(table_.patterns.size()), place(order.size());
-    std::iota(order.begin(), order.end(), 0U);
-    std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) {
+    std::iota(order.begin(), order.end(), 0U);  // NOLINT(modernize-use-ranges)
+    std::ranges::stable_sort(order, [&](std::uint32_t a, std::uint32_t b) {
       const ReadAnswers &first = table_.patterns[a].answers, &second = table_.patterns[b].answers;
       if (answered_reads(first) != answered_reads(second)) return answered_reads(first) < answered_reads(second);
-      return std::lexicographical_compare(first.begin(), first.end(), second.begin(), second.end());
+      return std::ranges::lexicographical_compare(first, second);
     });
     std::vector<ForbiddenPattern> sorted;
     for (const std::uint32_t pattern : order) {

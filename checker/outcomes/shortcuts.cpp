@@ -20,7 +20,7 @@ namespace {
 
 bool followed_by_write(const BaseRelations& relations, OpId read) {
   const std::span<const OpId> later = relations.session(relations.history().process(read)).subspan(relations.position(read));
-  return std::any_of(later.begin(), later.end(), [&](OpId op) { return relations.writes(op); });
+  return std::ranges::any_of(later, [&](OpId op) { return relations.writes(op); });
 }
 
 std::vector<ReadGroup> groups_by_process(const OutcomeSpace& space, const BaseRelations& relations, const Model& model) {
@@ -55,8 +55,7 @@ class ReadMover {
       reads_.push_back({.read = &read});
     }
     if (history.timed()) {
-      std::stable_sort(reads_.begin(), reads_.end(),
-                       [&](const Moved& a, const Moved& b) { return history.call(a.read->op) < history.call(b.read->op); });
+      std::ranges::stable_sort(reads_, [&](const Moved& a, const Moved& b) { return history.call(a.read->op) < history.call(b.read->op); });
     }
     for (std::size_t i = 0; i < reads_.size(); ++i) {
       find_stretches(reads_[i], others);
@@ -76,7 +75,7 @@ class ReadMover {
     for (const std::size_t earlier : moved.predecessors) earliest = std::max(earliest, reads_[earlier].place);
     for (std::size_t answer = 0; answer < moved.stretches.size(); ++answer) {
       const std::vector<Stretch>& stretches = moved.stretches[answer];
-      const auto fits = std::find_if(stretches.begin(), stretches.end(), [&](const Stretch& stretch) { return stretch.last >= earliest; });
+      const auto fits = std::ranges::find_if(stretches, [&](const Stretch& stretch) { return stretch.last >= earliest; });
       if (fits == stretches.end()) continue;
       moved.place = std::max(earliest, fits->first);
       place(next + 1, outcome + answer * moved.read->stride, allow);
@@ -117,7 +116,7 @@ class ReadMover {
       const Stretch stretch{std::max(since, legal.first), std::min(i, legal.last)};
       if (stretch.first <= stretch.last) moved.stretches[answer].push_back(stretch);
       if (i == others.size()) break;
-      answer = static_cast<std::size_t>(std::find(candidates.begin(), candidates.end(), history.value(others[i])) - candidates.begin());
+      answer = static_cast<std::size_t>(std::ranges::find(candidates, history.value(others[i])) - candidates.begin());
       since = i + 1;
     }
   }

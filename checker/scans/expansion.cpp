@@ -125,7 +125,7 @@ class Expansion {
       for (Rank rank = range.begin; rank < range.end; ++rank) ranks_.push_back(rank);
     } else {
       for (const RankedRow& row : rows) ranks_.push_back(row.first);
-      auto miss = std::lower_bound(misses.some.begin(), misses.some.end(), Miss{range.scan});
+      auto miss = std::ranges::lower_bound(misses.some, Miss{range.scan});
       for (; miss != misses.some.end() && miss->scan == range.scan; ++miss) ranks_.push_back(ranges_.rank(miss->key));
       sort_and_unique(ranks_);
     }
@@ -213,7 +213,7 @@ void Expander::guess_versions() {
     return !history_.timed() ? Time{0} : history_.status(op) == Status::unknown ? history_.call(op) : history_.response(op);
   };
   std::vector<OpId> order = all_operations(history_);
-  std::stable_sort(order.begin(), order.end(), [&](OpId a, OpId b) { return returned(a) < returned(b); });
+  std::ranges::stable_sort(order, [&](OpId a, OpId b) { return returned(a) < returned(b); });
   std::vector<ValueId> state;
   for (std::size_t k = 0; k < history_.key_count(); ++k) state.push_back(history_.initial(id_at<KeyId>(k)));
   std::vector<std::pair<OpId, ValueId>> writes;  // with what each overwrote
@@ -289,7 +289,7 @@ bool Expander::add_misses_of_seen_writes(Misses& misses, std::size_t most) const
       }
       sort_and_unique(seen);
       for (const TxnId writer : seen) {
-        auto write = std::lower_bound(written.begin(), written.end(), std::pair(writer, range.begin));
+        auto write = std::ranges::lower_bound(written, std::pair(writer, range.begin));
         for (; write != written.end() && *write < std::pair(writer, range.end); ++write)
           misses.some.push_back({range.scan, ranges_.key(write->second)});
       }

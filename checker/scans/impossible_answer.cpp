@@ -43,8 +43,8 @@ std::optional<Counterexample> wrong_answer_of(const History& history, OpId op) {
       return wrong(describe(value) + " for key " + describe(key) + ", which does not match the scan's predicate");
     keys.push_back(&key);
   }
-  std::sort(keys.begin(), keys.end(), [](const Value* a, const Value* b) { return *a < *b; });
-  const auto twice = std::adjacent_find(keys.begin(), keys.end(), [](const Value* a, const Value* b) { return *a == *b; });
+  std::ranges::sort(keys, [](const Value* a, const Value* b) { return *a < *b; });
+  const auto twice = std::ranges::adjacent_find(keys, [](const Value* a, const Value* b) { return *a == *b; });
   if (twice != keys.end()) return has_returned(history, op, Anomaly::duplicate_elements, "key " + describe(**twice) + " twice");
   if (scan.limit == 0 || keys.size() <= scan.limit) return std::nullopt;
   return wrong(std::to_string(keys.size()) + " rows, but its limit is " + std::to_string(scan.limit));

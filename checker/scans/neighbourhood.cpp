@@ -11,8 +11,8 @@ namespace {
 
 /// The first and the last call that belong to the neighbourhood.
 std::pair<Time, Time> window_around(const History& history, std::span<const Miss> misses, std::size_t radius) {
-  const auto [first, last] = std::minmax_element(misses.begin(), misses.end(),
-                                                 [&](const Miss& a, const Miss& b) { return history.call(a.scan) < history.call(b.scan); });
+  const auto [first, last] =
+      std::ranges::minmax_element(misses, [&](const Miss& a, const Miss& b) { return history.call(a.scan) < history.call(b.scan); });
   std::vector<Time> calls(history.columns().call.all().begin(), history.columns().call.all().end());
   const auto call_beside = [&](const Miss& miss, std::ptrdiff_t distance) {
     const std::ptrdiff_t place = std::count_if(calls.begin(), calls.end(), [&](Time call) { return call < history.call(miss.scan); });
@@ -49,7 +49,7 @@ std::vector<OpId> neighbourhood(const History& history, const Ranges& ranges, st
     const OpId op = id_at<OpId>(i);
     const bool updates = history.kind(op) != Kind::read && history.kind(op) != Kind::scan;
     if (is_near(op) || (updates && (needs_all_updates[index(history.key(op))] ||
-                                    std::binary_search(read.begin(), read.end(), std::pair(history.key(op), history.value(op))))))
+                                    std::ranges::binary_search(read, std::pair(history.key(op), history.value(op))))))
       operations.push_back(op);
   }
   return operations;

@@ -10,7 +10,7 @@ namespace clio::scans {
 
 Ranges::Ranges(const History& history) : history_(history), ranks_(history.key_count()), range_of_(history.size()) {
   for (std::size_t k = 0; k < history.key_count(); ++k) keys_.push_back(id_at<KeyId>(k));
-  std::sort(keys_.begin(), keys_.end(), [&](KeyId a, KeyId b) { return history.key_name(a) < history.key_name(b); });
+  std::ranges::sort(keys_, [&](KeyId a, KeyId b) { return history.key_name(a) < history.key_name(b); });
   for (Rank rank = 0; rank < keys_.size(); ++rank) ranks_[index(keys_[rank])] = rank;
   // The first rank from `begin` up to `end` whose key does not have the property.
   const auto first_without = [&](Rank begin, Rank end, const auto& property) {

@@ -47,7 +47,7 @@ class Ranges {
   /// True if the scan could have returned its result while the key at `rank` had this value. Precondition: that key is in `range`.
   [[nodiscard]] bool fits(const Range& range, Rank rank, ValueId value) const {
     const std::span<const RankedRow> returned = rows(range);
-    const auto row = std::partition_point(returned.begin(), returned.end(), [&](const RankedRow& other) { return other.first < rank; });
+    const auto row = std::ranges::partition_point(returned, [&](const RankedRow& other) { return other.first < rank; });
     if (row != returned.end() && row->first == rank) return row->second == value;
     Value small;
     return value == kNull || !matches(range.where, history_.values().at(value, small));

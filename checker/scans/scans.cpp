@@ -95,7 +95,7 @@ Verdict by_serial_order(const Model& model, std::span<const OpId> order) {
   if (stand_in(model).unit == Unit::operation) return verdict;
   if (model.agreed_by == Agreement::everyone) verdict.witness.assign(order.begin(), order.end());
   if (has_states(model) && model.sees != Visibility::arbitrated_before) verdict.snapshots.resize(order.size());
-  std::iota(verdict.snapshots.begin(), verdict.snapshots.end(), 0U);
+  std::iota(verdict.snapshots.begin(), verdict.snapshots.end(), 0U);  // NOLINT(modernize-use-ranges)
   return verdict;
 }
 
@@ -116,7 +116,7 @@ class ScanDecisions {
     for (const Model* model : models) {
       const Model* const helper = at_once_ && reading_for(*model) != Reading::twice ? nullptr : helper_of(*model);
       const auto is_helper = [&](const Row& row) { return row.verdict.model == helper; };
-      if (helper != nullptr && not_applicable(history, *model).empty() && std::none_of(rows_.begin(), rows_.end(), is_helper))
+      if (helper != nullptr && not_applicable(history, *model).empty() && std::ranges::none_of(rows_, is_helper))
         rows_.push_back({.verdict = {.model = helper}, .asked = false});
     }
   }
@@ -174,10 +174,10 @@ class ScanDecisions {
     Rows rows;
     for (const Reading reading : kReadings) {
       const Rows open = open_rows(reading);
-      std::copy_if(open.begin(), open.end(), std::back_inserter(rows), [](const Row* row) { return *row->verdict.model != kEventual; });
+      std::ranges::copy_if(open, std::back_inserter(rows), [](const Row* row) { return *row->verdict.model != kEventual; });
     }
     if (rows.empty()) return;
-    std::stable_partition(rows.begin(), rows.end(), [](const Row* row) { return has_states(*row->verdict.model); });  // the strongest
+    std::ranges::stable_partition(rows, [](const Row* row) { return has_states(*row->verdict.model); });  // the strongest
     const Budget::Clock::time_point start = options_.limits.now();
     Budget budget(options_.limits);
     // The cause of a violation on recorded nodes is found only in the whole history.
@@ -228,8 +228,8 @@ class ScanDecisions {
 
   /// Each obstacle brings all updates of its key, and most are innocent.
   void keep_obstacles_in(std::span<const OpId> core) {
-    const auto is_innocent = [&](const Miss& miss) { return !std::binary_search(core.begin(), core.end(), miss.scan); };
-    if (!std::all_of(obstacles_.begin(), obstacles_.end(), is_innocent)) std::erase_if(obstacles_, is_innocent);
+    const auto is_innocent = [&](const Miss& miss) { return !std::ranges::binary_search(core, miss.scan); };
+    if (!std::ranges::all_of(obstacles_, is_innocent)) std::erase_if(obstacles_, is_innocent);
   }
 
   void decide_with_few_misses(Reading reading) {
@@ -237,7 +237,7 @@ class ScanDecisions {
       if (has_states(*row->verdict.model)) decide_in_rounds(*row);
     }
     Rows rows = open_rows(reading);
-    const bool needs_seen = std::any_of(rows.begin(), rows.end(), [](const Row* row) { return sees_few_writes(*row->verdict.model); });
+    const bool needs_seen = std::ranges::any_of(rows, [](const Row* row) { return sees_few_writes(*row->verdict.model); });
     has_seen_misses_ = has_seen_misses_ || (needs_seen && time_.allows_expansion(4 * expanded_size(misses_)) &&
                                             expander_.add_misses_of_seen_writes(misses_, kReadsMax));
     std::erase_if(rows, [](const Row* row) { return has_states(*row->verdict.model); });
@@ -306,7 +306,7 @@ class ScanDecisions {
     if (is_sharing) options.limits.explain_time = options.limits.time;
     options.keep_witnesses = true;
     options.witness = options.witness || (reading == Reading::at_once && !history_.transactional());  // for sequential's own replay
-    options.explain = options.explain && std::any_of(rows.begin(), rows.end(), [](const Row* row) { return row->asked; });
+    options.explain = options.explain && std::ranges::any_of(rows, [](const Row* row) { return row->asked; });
     std::vector<Verdict> verdicts = decide_reads_(relations, models, options);
     for (std::size_t i = 0; i < rows.size(); ++i) {
       Row& row = *rows[i];
@@ -363,7 +363,7 @@ class ScanDecisions {
   /// The stand-in of a model over operations lets such a compare-and-set write whatever it finds.
   bool cas_finds_expected(std::span<const OpId> order, Budget& budget) {
     const auto is_unknown_cas = [&](OpId op) { return history_.kind(op) == Kind::cas && history_.status(op) == Status::unknown; };
-    if (std::none_of(order.begin(), order.end(), is_unknown_cas)) return true;
+    if (std::ranges::none_of(order, is_unknown_cas)) return true;
     const validate::ScanReplay::Outcome outcome = replay_.run(order, {}, UnknownCas::found_expected, budget);
     return outcome.wrong.empty() && outcome.missed.empty();
   }
@@ -372,14 +372,14 @@ class ScanDecisions {
   void in_file(Verdict& verdict, const SubHistory& expanded, const Model& model) const {
     const auto map = [&](OpId& op) { op = op == kNoOp ? op : expanded.origin[index(op)]; };
     if (stand_in(model).unit == Unit::operation) verdict.witness.clear();  // it has each scan in pieces
-    std::for_each(verdict.witness.begin(), verdict.witness.end(), map);
+    std::ranges::for_each(verdict.witness, map);
     if (verdict.unchecked == kOnlyForRegisters && !history_.transactional()) verdict.unchecked = "not possible with scans";
     if (verdict.implied_by != nullptr && *verdict.implied_by == stand_in(model)) verdict.implied_by = nullptr;
     if (!verdict.counterexample) return;
     Counterexample& found = *verdict.counterexample;
     note_scanned_keys(found, expanded);
     for (std::vector<OpId>* operations : {&found.operations, &found.shown}) {
-      std::for_each(operations->begin(), operations->end(), map);
+      std::ranges::for_each(*operations, map);
       sort_and_unique(*operations);
     }
     map(found.blamed);

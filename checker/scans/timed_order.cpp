@@ -61,7 +61,7 @@ class TimedSearch {
         stuck_for_ = 0;
         obstacles_.clear();
       } else if (order_.empty() || stuck_for_ > kDeadEndsMin + (faults == 0 ? history_.size() / 4 : 0)) {
-        std::sort(obstacles_.begin(), obstacles_.end());
+        std::ranges::sort(obstacles_);
         if (faults == 0) found.obstacles = obstacles_;
         if (obstacles_.empty() || faults++ == faults_max) return;
         ignore_obstacles();
@@ -300,7 +300,7 @@ class TimedSearch {
   void note_obstacle(OpId reader, Rank rank) {
     const Miss miss{reader, ranges_.key(rank)};
     if (history_.kind(reader) != Kind::scan || steps_.size() <= furthest_ || obstacles_.size() == kObstaclesMax) return;
-    if (std::find(obstacles_.begin(), obstacles_.end(), miss) == obstacles_.end()) obstacles_.push_back(miss);
+    if (!std::ranges::contains(obstacles_, miss)) obstacles_.push_back(miss);
   }
 
   const BaseRelations& relations_;

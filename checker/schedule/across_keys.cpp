@@ -56,9 +56,9 @@ class SourceCounter {
       ends_.emplace_back(relations.write_cell(op), relations.settled(op));
       newest_.emplace_back(relations.settled(op), op);
     }
-    std::sort(calls_.begin(), calls_.end());
-    std::sort(ends_.begin(), ends_.end());
-    std::sort(newest_.begin(), newest_.end());
+    std::ranges::sort(calls_);
+    std::ranges::sort(ends_);
+    std::ranges::sort(newest_);
     for (std::size_t i = 1; i < newest_.size(); ++i) {
       if (history.call(newest_[i].second) < history.call(newest_[i - 1].second)) newest_[i].second = newest_[i - 1].second;
     }
@@ -66,7 +66,7 @@ class SourceCounter {
 
   /// Of the writes that precede the read, returns the one that was called last. Returns kNoOp if there is none, or no value repeats.
   [[nodiscard]] OpId overwriter(OpId read) const {
-    const auto later = std::lower_bound(newest_.begin(), newest_.end(), std::pair(relations_.history().call(read), OpId{}));
+    const auto later = std::ranges::lower_bound(newest_, std::pair(relations_.history().call(read), OpId{}));
     return later == newest_.begin() ? kNoOp : (later - 1)->second;
   }
 
@@ -74,8 +74,8 @@ class SourceCounter {
     if (calls_.empty()) return true;
     const CellId cell = relations_.read_cell(read);
     const Time horizon = overwriter == kNoOp ? kBeforeAllCalls : relations_.history().call(overwriter);
-    const auto begun = std::upper_bound(calls_.begin(), calls_.end(), std::pair(cell, relations_.settled(read))) - calls_.begin();
-    const auto overwritten = std::lower_bound(ends_.begin(), ends_.end(), std::pair(cell, horizon)) - ends_.begin();
+    const auto begun = std::ranges::upper_bound(calls_, std::pair(cell, relations_.settled(read))) - calls_.begin();
+    const auto overwritten = std::ranges::lower_bound(ends_, std::pair(cell, horizon)) - ends_.begin();
     const int initial = overwriter == kNoOp && relations_.is_initial(cell) ? 1 : 0;
     return begun - overwritten + initial == 1;
   }
@@ -164,7 +164,7 @@ bool orders_merge(const BaseRelations& relations, std::span<const OpId> witness)
   std::vector<Time> latest_call(history.columns().call.all().begin(), history.columns().call.all().end());
   const auto pass_on = [&](graph::Vertex from, graph::Vertex to) { latest_call[to] = std::max(latest_call[to], latest_call[from]); };
   const auto is_in_time = [&](OpId op) { return latest_call[index(op)] <= relations.settled(op); };
-  return graph.remove_acyclic_part(pass_on) && std::all_of(witness.begin(), witness.end(), is_in_time);
+  return graph.remove_acyclic_part(pass_on) && std::ranges::all_of(witness, is_in_time);
 }
 
 /// The vertices are the operations, followed by two for each cluster: its end, and its link in the chain.
@@ -180,7 +180,7 @@ class ForcedOrder {
                                                                                     [&](OpId op) { return relations.writes(op); })))) {
     while (!witness.empty()) {
       const KeyId key = history_.key(witness.front());
-      const auto end = std::find_if(witness.begin(), witness.end(), [&](OpId op) { return history_.key(op) != key; });
+      const auto end = std::ranges::find_if(witness, [&](OpId op) { return history_.key(op) != key; });
       add_key(key, {witness.begin(), end});
       witness = {end, witness.end()};
     }
@@ -260,12 +260,12 @@ class ForcedOrder {
   void add_real_time(std::size_t first) {
     std::vector<std::pair<Time, std::size_t>> by_end;
     for (std::size_t c = first; c < clusters_.size(); ++c) by_end.emplace_back(clusters_[c].first_end, c);
-    std::sort(by_end.begin(), by_end.end());
+    std::ranges::sort(by_end);
     for (auto own = by_end.begin(); own != by_end.end(); ++own) {
       const Cluster& cluster = clusters_[own->second];
       graph_.add(end_of(own->second), link_of(own->second));
       if (own != by_end.begin()) graph_.add(link_of((own - 1)->second), link_of(own->second));
-      const auto concurrent = std::lower_bound(by_end.begin(), by_end.end(), std::pair(cluster.last_call, first));
+      const auto concurrent = std::ranges::lower_bound(by_end, std::pair(cluster.last_call, first));
       if (const auto chained = std::min(own, concurrent); chained != by_end.begin())
         add_edge(link_of((chained - 1)->second), cluster.write);
       for (auto other = own + 1; other < concurrent; ++other) add_edge(end_of(other->second), cluster.write);
@@ -360,7 +360,7 @@ void refute_by_weaker_model(const History& history, std::span<const Verdict> ver
     const bool follows = implies_on(history, kLinearizable, *other.model, true) || implies(kStrictSerializable, *other.model);
     return other.answer == Answer::violated && other.model->change == Change::none && follows;
   };
-  const auto by = std::find_if(verdicts.begin(), verdicts.end(), refutes);
+  const auto by = std::ranges::find_if(verdicts, refutes);
   if (by == verdicts.end()) return;
   linearizable = {.model = linearizable.model,
                   .answer = Answer::violated,

@@ -50,7 +50,7 @@ std::string not_applicable(const History& history, const Model& model) {
     return "it is not defined for " + std::string(only_without ? "transactions on a " : "a ") + std::string(name_of(object));
   }
   const std::vector<int> signs = judged_by_bounds(model, history) ? signs_of_deltas(history) : std::vector<int>();
-  if (const auto mixed = std::find(signs.begin(), signs.end(), 0); mixed != signs.end()) {
+  if (const auto mixed = std::ranges::find(signs, 0); mixed != signs.end()) {
     const Value& name = history.key_name(static_cast<KeyId>(mixed - signs.begin()));
     return (name.is_null() ? "the counter" : "the counter " + name.to_json()) +
            " has both positive and negative adds, so a read does not reveal which adds it saw; this model needs all adds to have the same "

@@ -70,7 +70,7 @@ class Decisions {
       if (!row.verdict->applies) close(row);
     }
     for (const Stage stage : kStages) {
-      if (std::all_of(rows_.begin(), rows_.end(), [](const Row& row) { return row.closed; })) break;
+      if (std::ranges::all_of(rows_, [](const Row& row) { return row.closed; })) break;
       run(stage);
       if (shared_ && stage == Stage::fast) shared_->begin_searches();
     }
@@ -137,7 +137,7 @@ class Decisions {
   }
 
   [[nodiscard]] Row* row_of(const Model& model) {
-    const auto found = std::find_if(rows_.begin(), rows_.end(), [&](const Row& row) { return *row.verdict->model == model; });
+    const auto found = std::ranges::find_if(rows_, [&](const Row& row) { return *row.verdict->model == model; });
     return found == rows_.end() ? nullptr : &*found;
   }
 
@@ -145,13 +145,13 @@ class Decisions {
   [[nodiscard]] Row* payer(const Model& model, Stage stage) {
     if (Row* const own = row_of(model)) {
       const auto covers = [&](const Row& row) { return row.attempted && !row.closed && schedule_.fast_covers(*row.verdict->model, model); };
-      return own->closed || (stage == Stage::fast && std::any_of(rows_.begin(), rows_.end(), covers)) ? nullptr : own;
+      return own->closed || (stage == Stage::fast && std::ranges::any_of(rows_, covers)) ? nullptr : own;
     }
-    if (std::any_of(answered_helpers_.begin(), answered_helpers_.end(), [&](const Model* helper) { return *helper == model; })) {
+    if (std::ranges::any_of(answered_helpers_, [&](const Model* helper) { return *helper == model; })) {
       return nullptr;
     }
     const auto helped = [&](const Row& row) { return !row.closed && schedule_.helps(model, stage, *row.verdict->model); };
-    const auto found = std::find_if(rows_.begin(), rows_.end(), helped);
+    const auto found = std::ranges::find_if(rows_, helped);
     return found == rows_.end() ? nullptr : &*found;
   }
 
@@ -368,8 +368,7 @@ void decide_by_stages(const BaseRelations& relations, std::vector<Verdict*> verd
     verdict->reason = not_applicable(relations.history(), *verdict->model);
     verdict->applies = verdict->reason.empty();
   }
-  std::stable_sort(verdicts.begin(), verdicts.end(),
-                   [](const Verdict* a, const Verdict* b) { return first_rank(*a->model) < first_rank(*b->model); });
+  std::ranges::stable_sort(verdicts, [](const Verdict* a, const Verdict* b) { return first_rank(*a->model) < first_rank(*b->model); });
   std::optional<Stopwatch> preparing(std::in_place, *verdicts.front(), options.limits);
   const std::optional<History> built_in = as_built_in(relations.history());
   std::optional<BaseRelations> of_built_in;

@@ -47,8 +47,7 @@ bool Inference::settles(const Model& by, const Finding& finding, const Model& mo
   if (refutes(by, model)) return true;
   const History& history = relations_->history();
   const auto on_first_key = [&](OpId op) { return history.key(op) == history.key(finding.core.front()); };
-  return model == kCache && by.unit != Unit::transaction && refutes(by, kSequential) &&
-         std::all_of(finding.core.begin(), finding.core.end(), on_first_key);
+  return model == kCache && by.unit != Unit::transaction && refutes(by, kSequential) && std::ranges::all_of(finding.core, on_first_key);
 }
 
 Finding Inference::consequence(const Model& by, const Finding& finding) {
@@ -67,7 +66,7 @@ void Inference::derive_witness(const Model& by, const Finding& finding, const Mo
   if (by.sees != Visibility::arbitrated_before) return;
   if (model == kCache) {
     to.witness = finding.witness;
-    std::stable_sort(to.witness.begin(), to.witness.end(), [&](OpId a, OpId b) { return history.key(a) < history.key(b); });
+    std::ranges::stable_sort(to.witness, [&](OpId a, OpId b) { return history.key(a) < history.key(b); });
     return;
   }
   to.witness = by == kLinearizable ? merged_order(history, finding.witness) : finding.witness;

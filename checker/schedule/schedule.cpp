@@ -33,7 +33,7 @@ constexpr std::array kHelpers{&kLinearizable, &kSequential, &kSerializable, &kCa
 
 /// The place of a model in `order`, where null stands for all that are not named.
 std::size_t place_in(std::initializer_list<const Model*> order, const Model& model) {
-  const auto named = std::find_if(order.begin(), order.end(), [&](const Model* other) { return other != nullptr && *other == model; });
+  const auto named = std::ranges::find_if(order, [&](const Model* other) { return other != nullptr && *other == model; });
   return static_cast<std::size_t>((named != order.end() ? named : std::find(order.begin(), order.end(), nullptr)) - order.begin());
 }
 
@@ -78,7 +78,7 @@ Schedule::Schedule(const BaseRelations& relations, std::vector<const Model*> ask
       by_versions_(relations) {}
 
 bool Schedule::asked(const Model& model) const {
-  return std::any_of(asked_.begin(), asked_.end(), [&](const Model* other) { return *other == model; });
+  return std::ranges::any_of(asked_, [&](const Model* other) { return *other == model; });
 }
 
 bool Schedule::over_transactions(const Model& model) const { return judged_over_transactions(model, relations_->history()); }
@@ -116,12 +116,12 @@ unsigned Schedule::stages_of_helper(const Model& model) const {
 std::vector<const Model*> Schedule::models(Stage stage) const {
   std::vector<const Model*> models;
   for (const Model* model : asked_) {
-    const bool again = std::any_of(models.begin(), models.end(), [&](const Model* other) { return *other == *model; });
+    const bool again = std::ranges::any_of(models, [&](const Model* other) { return *other == *model; });
     if (!again && (stages_of(*model) & bit_of(stage)) != 0) models.push_back(model);
   }
   for (const Model* helper : kHelpers) {
     if (asked(*helper) || (stages_of(*helper) & bit_of(stage)) == 0) continue;
-    if (std::any_of(asked_.begin(), asked_.end(), [&](const Model* model) { return helps(*helper, stage, *model); })) {
+    if (std::ranges::any_of(asked_, [&](const Model* model) { return helps(*helper, stage, *model); })) {
       models.push_back(helper);
     }
   }
@@ -130,7 +130,7 @@ std::vector<const Model*> Schedule::models(Stage stage) const {
     const bool unlikely = *model == kLinearizable ? stage >= Stage::trial : stage < Stage::trial;
     return std::pair(unlikely && !asked(*model), rank_in(stage, *model));
   };
-  std::stable_sort(models.begin(), models.end(), [&](const Model* a, const Model* b) { return place(a) < place(b); });
+  std::ranges::stable_sort(models, [&](const Model* a, const Model* b) { return place(a) < place(b); });
   return models;
 }
 
@@ -150,8 +150,7 @@ bool Schedule::only_takes_turns(const Model& model, Stage stage) { return stage 
 
 bool Schedule::concurrent() {
   if (relations_->history().header().version_order) return false;
-  return std::none_of(asked_.begin(), asked_.end(), [&](const Model* model) { return over_transactions(*model); }) ||
-         transactional_.rows_apart();
+  return std::ranges::none_of(asked_, [&](const Model* model) { return over_transactions(*model); }) || transactional_.rows_apart();
 }
 
 Finding Schedule::on_path(const Model& model, Path path, Budget& budget) {

@@ -128,7 +128,7 @@ Counterexample counterexample_of_cycle(const History& history, std::span<const O
   const bool minimal = steps_in(cycle).size() <= kShrunkStepsMax;
   if (minimal) cycle = with_fewest_steps(history, std::move(cycle));
   const auto ends_earlier = [&](const Edge& a, const Edge& b) { return place_of_step(history, a.to) < place_of_step(history, b.to); };
-  std::rotate(cycle.begin(), std::min_element(cycle.begin(), cycle.end(), ends_earlier), cycle.end());
+  std::ranges::rotate(cycle, std::ranges::min_element(cycle, ends_earlier));
   const std::vector<OpId> last_writes = writes_before(history, steps);
   for (Edge& edge : cycle) {
     edge.relation = relation_of(history, edge, last_writes);

@@ -9,7 +9,7 @@
 namespace clio::textbook {
 
 std::vector<OpId> in_step_order(const History& history, std::vector<OpId> operations) {
-  std::sort(operations.begin(), operations.end(), [&](OpId a, OpId b) { return place_of_step(history, a) < place_of_step(history, b); });
+  std::ranges::sort(operations, [&](OpId a, OpId b) { return place_of_step(history, a) < place_of_step(history, b); });
   return operations;
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <ranges>
 #include <vector>
 
 #include "checker/history/parts.hpp"
@@ -26,7 +27,7 @@ OpId read_of_another_version(const History& history) {
       if (commits) values.clear();
       values.push_back(history.value(op));
     } else if (commits && values.front() != history.value(op) &&
-               std::find(values.rbegin(), values.rend(), history.value(op)) == values.rend()) {
+               std::ranges::find(std::views::reverse(values), history.value(op)) == values.rend()) {
       return op;
     }
   }

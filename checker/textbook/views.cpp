@@ -45,7 +45,7 @@ ViewQuestion view_question(const History& schedule, std::span<const OpId> steps,
     builder.add_transaction(std::exchange(rows, {}));
   };
   std::vector<OpId> committed(steps.begin(), steps.end());
-  std::sort(committed.begin(), committed.end());
+  std::ranges::sort(committed);
   for (std::size_t i = 0; i < committed.size(); ++i) {
     const OpId op = committed[i];
     const bool reads = schedule.kind(op) == Kind::read;
@@ -100,7 +100,7 @@ Counterexample in_the_schedule(const History& schedule, const ViewQuestion& ques
   sort_and_unique(in_facts);
   std::vector<std::string> others;
   for (const OpId op : operations) {
-    if (!std::binary_search(in_facts.begin(), in_facts.end(), op)) others.push_back(step_text(schedule, op));
+    if (!std::ranges::binary_search(in_facts, op)) others.push_back(step_text(schedule, op));
   }
   const std::string because = others.empty() ? "" : ", because of " + listed_in_part(others, " more writes");
   const std::string all = facts.size() == 1 ? "that" : facts.size() == 2 ? "both" : "all of that";

@@ -29,7 +29,7 @@ bool read_breaks_a_bound(const History& history, const Model& model, std::span<c
     const OpId op = id_at<OpId>(i);
     if (history.key(op) != history.key(read) || !participates(history, op)) continue;
     const Sum value = number(history.value(op));
-    const bool kept = std::binary_search(operations.begin(), operations.end(), op), known = kept && session_ordered(history, op, read);
+    const bool kept = std::ranges::binary_search(operations, op), known = kept && session_ordered(history, op, read);
     if (history.kind(op) == Kind::add) {
       rises = rises || value > 0;
       falls = falls || value < 0;
@@ -49,7 +49,7 @@ bool read_breaks_a_bound(const History& history, const Model& model, std::span<c
 }  // namespace
 
 bool breaks_a_bound(const History& history, const Model& model, std::span<const OpId> operations, Budget* budget) {
-  return std::any_of(operations.begin(), operations.end(), [&](OpId op) {
+  return std::ranges::any_of(operations, [&](OpId op) {
     stop_if_spent(budget);
     return history.kind(op) == Kind::read && read_breaks_a_bound(history, model, operations, op);
   });

@@ -44,9 +44,9 @@ Confirmation confirm_no_subset(std::span<const std::int64_t> deltas, Sum wanted,
 class Moment {
  public:
   Moment(const History& history, KeyId key, std::vector<OpId> updates) : history_(history), key_(key), by_call_(std::move(updates)) {
-    std::copy_if(by_call_.begin(), by_call_.end(), std::back_inserter(by_end_), [&](OpId op) { return history.status(op) == Status::ok; });
-    std::stable_sort(by_call_.begin(), by_call_.end(), [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
-    std::stable_sort(by_end_.begin(), by_end_.end(), [&](OpId a, OpId b) { return latest_end(history, a) < latest_end(history, b); });
+    std::ranges::copy_if(by_call_, std::back_inserter(by_end_), [&](OpId op) { return history.status(op) == Status::ok; });
+    std::ranges::stable_sort(by_call_, [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
+    std::ranges::stable_sort(by_end_, [&](OpId a, OpId b) { return latest_end(history, a) < latest_end(history, b); });
   }
 
   [[nodiscard]] KeyId key() const { return key_; }
@@ -210,12 +210,12 @@ std::string ReadProofs::check_complete() const {
 bool reads_agree(const History& history, std::span<const OpId> reads) {
   const auto sorted = [&](OpId read) {
     Value::Array members = *history.values().entry(history.value(read)).as_array();
-    std::sort(members.begin(), members.end());
+    std::ranges::sort(members);
     return members;
   };
-  if (std::any_of(reads.begin(), reads.end(), [&](OpId read) { return history.kind(read) != Kind::read; })) return false;
+  if (std::ranges::any_of(reads, [&](OpId read) { return history.kind(read) != Kind::read; })) return false;
   std::optional<Value::Array> first;
-  return std::all_of(reads.begin(), reads.end(), [&](OpId read) {
+  return std::ranges::all_of(reads, [&](OpId read) {
     if (history.value(read) == history.value(reads.front())) return true;
     if (history.object() != Object::set) return false;
     if (!first) first = sorted(reads.front());
@@ -285,7 +285,7 @@ bool queues_lose_nothing(const History& history, std::span<const OpId> final_rea
     --item.left;
   }
   for (const auto& [name, item] : items) missing[index(name.first)] += std::max<std::int64_t>(item.left, 0);
-  return std::all_of(final_reads.begin(), final_reads.end(), [&](OpId read) { return missing[index(history.key(read))] <= 0; });
+  return std::ranges::all_of(final_reads, [&](OpId read) { return missing[index(history.key(read))] <= 0; });
 }
 
 }  // namespace clio::validate

@@ -16,7 +16,7 @@ namespace clio::validate {
 
 ScanReplay::ScanReplay(const History& history) : history_(history), places_(history.key_count()), state_(history.key_count(), kNull) {
   for (std::size_t k = 0; k < history.key_count(); ++k) keys_.push_back(id_at<KeyId>(k));
-  std::sort(keys_.begin(), keys_.end(), [&](KeyId a, KeyId b) { return history.key_name(a) < history.key_name(b); });
+  std::ranges::sort(keys_, [&](KeyId a, KeyId b) { return history.key_name(a) < history.key_name(b); });
   for (Place place = 0; place < keys_.size(); ++place) places_[index(keys_[place])] = place;
 }
 
@@ -24,9 +24,9 @@ ScanReplay::Outcome ScanReplay::run(std::span<const OpId> order, std::span<const
                                     Budget& budget) {
   for (Place place = 0; place < keys_.size(); ++place) write(place, history_.initial(keys_[place]));
   std::vector<std::uint32_t> readers(order.size());
-  std::iota(readers.begin(), readers.end(), 0U);
+  std::iota(readers.begin(), readers.end(), 0U);  // NOLINT(modernize-use-ranges)
   const auto snapshot_of = [&](std::uint32_t reader) { return snapshots.empty() ? reader : snapshots[reader]; };
-  std::stable_sort(readers.begin(), readers.end(), [&](std::uint32_t a, std::uint32_t b) { return snapshot_of(a) < snapshot_of(b); });
+  std::ranges::stable_sort(readers, [&](std::uint32_t a, std::uint32_t b) { return snapshot_of(a) < snapshot_of(b); });
   Outcome outcome;
   std::uint32_t committed = 0;
   for (const std::uint32_t reader : readers) {
@@ -69,7 +69,7 @@ std::string ScanReplay::wrong_timed_order(std::span<const OpId> order, Budget& b
   for (const UnknownCas unknown_cas : {UnknownCas::wrote, UnknownCas::found_expected}) {
     const Outcome outcome = run(order, {}, unknown_cas, budget);
     if (!outcome.missed.empty()) return named(outcome.missed.front().first) + " is a scan that should have returned another row";
-    if (!outcome.wrong.empty() || std::none_of(order.begin(), order.end(), is_timed_out)) return outcome.wrong;
+    if (!outcome.wrong.empty() || std::ranges::none_of(order, is_timed_out)) return outcome.wrong;
   }
   return {};
 }
@@ -132,13 +132,13 @@ bool ScanReplay::check_scan(OpId op, Outcome& outcome) const {
     returned.push_back(places_[index(*key)]);
     if (history_.values().at(state_[returned.back()], small) != row.as_array()->back()) return false;
   }
-  std::sort(returned.begin(), returned.end());
+  std::ranges::sort(returned);
   const bool is_cut = cut_at(history_, op) != nullptr;
   const std::size_t missed_max = outcome.missed.size() + kMissedMax;
   const Place lowest = is_cut && scan.descending ? returned.front() : static_cast<Place>(begin - keys_.begin());
   for (auto place = existing_.lower_bound(lowest); place != existing_.end() && outcome.missed.size() < missed_max; ++place) {
     if (scan.ends_before(history_.key_name(keys_[*place])) || (is_cut && !scan.descending && *place > returned.back())) break;
-    if (!std::binary_search(returned.begin(), returned.end(), *place) && matches(scan.where, history_.values().at(state_[*place], small)))
+    if (!std::ranges::binary_search(returned, *place) && matches(scan.where, history_.values().at(state_[*place], small)))
       outcome.missed.emplace_back(op, keys_[*place]);
   }
   return true;

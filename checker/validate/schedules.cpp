@@ -38,10 +38,9 @@ bool is_equivalent_order(const History& history, const Model& model, std::span<c
     for (std::size_t i = 0; i < history.length_of(history.transaction(first)); ++i) serial.push_back(id_at<OpId>(index(first) + i));
   }
   std::vector<OpId> sorted = serial;
-  std::sort(sorted.begin(), sorted.end());
+  std::ranges::sort(sorted);
   if (sorted != committed) return false;
-  std::sort(committed.begin(), committed.end(),
-            [&](OpId a, OpId b) { return place_in_schedule(history, a) < place_in_schedule(history, b); });
+  std::ranges::sort(committed, [&](OpId a, OpId b) { return place_in_schedule(history, a) < place_in_schedule(history, b); });
   return view_of(history, model, serial) == view_of(history, model, committed);
 }
 

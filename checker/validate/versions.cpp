@@ -49,7 +49,7 @@ bool serial_order_fits(const History& history, std::span<const OpId> witness) {
   std::vector<VersionTrack> tracks(history.key_count());
   const auto read = [&](OpId op, std::int64_t version) { return tracks[index(history.key(op))].read(version); };
   const auto write = [&](OpId op) { return tracks[index(history.key(op))].write(versions::of_update(history, op)); };
-  return std::all_of(witness.begin(), witness.end(), [&](OpId op) {
+  return std::ranges::all_of(witness, [&](OpId op) {
     return all_versioned_reads(history, history.transaction(op), read) && all_final_updates(history, history.transaction(op), write);
   });
 }
@@ -65,10 +65,8 @@ bool sources_fit(const History& history, std::span<const OpId> order, std::span<
   for (std::size_t t = 0; t < history.transaction_count(); ++t) {
     if (!all_versioned_reads(history, id_at<TxnId>(t), note)) return false;
   }
-  std::sort(reads.begin(), reads.end());
-  const auto first_read = [&](OpId write) {
-    return std::lower_bound(reads.begin(), reads.end(), std::pair(write, HistoryColumns::kNoVersion));
-  };
+  std::ranges::sort(reads);
+  const auto first_read = [&](OpId write) { return std::ranges::lower_bound(reads, std::pair(write, HistoryColumns::kNoVersion)); };
   const auto follow = [&](OpId write) {
     VersionTrack& track = tracks[index(history.key(write))];
     bool fits = track.write(versions::of_update(history, write));
@@ -76,14 +74,14 @@ bool sources_fit(const History& history, std::span<const OpId> order, std::span<
     return fits;
   };
   if (!order.empty())
-    return std::all_of(order.begin(), order.end(), [&](OpId op) { return all_final_updates(history, history.transaction(op), follow); });
+    return std::ranges::all_of(order, [&](OpId op) { return all_final_updates(history, history.transaction(op), follow); });
   std::multimap<std::int64_t, OpId> writes;
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
     const Version own = is_final_update(history, op) ? versions::of_update(history, op) : std::nullopt;
     if (const auto read = first_read(op); own || (read != reads.end() && read->first == op)) writes.emplace(own ? *own : read->second, op);
   }
-  return std::all_of(writes.begin(), writes.end(), [&](const auto& write) { return follow(write.second); });
+  return std::ranges::all_of(writes, [&](const auto& write) { return follow(write.second); });
 }
 
 struct PossibleSources {
@@ -163,7 +161,7 @@ std::string wrong_by_versions(const History& history, const Model& model, std::s
 
 bool contradict_versions(const History& history, std::span<const OpId> operations) {
   std::map<std::pair<KeyId, std::int64_t>, ValueId> values;
-  return std::any_of(operations.begin(), operations.end(), [&](OpId op) {
+  return std::ranges::any_of(operations, [&](OpId op) {
     const Version version = is_final_update(history, op) ? versions::of_update(history, op) : std::nullopt;
     if (version && values.try_emplace({history.key(op), *version}, history.value(op)).first->second != history.value(op)) return true;
     if (!versions::of_read(history, op) || own_update_before(history, op) != kNoOp) return false;
@@ -173,11 +171,11 @@ bool contradict_versions(const History& history, std::span<const OpId> operation
 }
 
 bool closed_by_versions(const History& history, const Model& model, std::span<const OpId> operations) {
-  const auto is_in = [&](OpId op) { return std::binary_search(operations.begin(), operations.end(), op); };
-  const auto are_in = [&](const std::vector<OpId>& some) { return std::all_of(some.begin(), some.end(), is_in); };
-  const bool all_have_versions = std::all_of(
-      operations.begin(), operations.end(), [&](OpId op) { return !versions::is_update(history, op) || versions::of_update(history, op); });
-  return std::all_of(operations.begin(), operations.end(), [&](OpId op) {
+  const auto is_in = [&](OpId op) { return std::ranges::binary_search(operations, op); };
+  const auto are_in = [&](const std::vector<OpId>& some) { return std::ranges::all_of(some, is_in); };
+  const bool all_have_versions =
+      std::ranges::all_of(operations, [&](OpId op) { return !versions::is_update(history, op) || versions::of_update(history, op); });
+  return std::ranges::all_of(operations, [&](OpId op) {
     const auto is_left_out = [&](OpId last) { return history.key(last) == history.key(op) && !is_in(last); };
     const bool seems_final = !all_final_updates(history, history.transaction(op), [&](OpId last) { return !is_left_out(last); });
     if (versions::is_update(history, op) && seems_final) return false;

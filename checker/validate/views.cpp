@@ -25,8 +25,7 @@ class ViewChecker {
       : history_(history), model_(model), witness_(witness), sessions_(history.process_count()), previous_(history.size(), kNoOp) {
     for (std::size_t i = 0; i < history.size(); ++i) sessions_[index(history.process(id_at<OpId>(i)))].push_back(id_at<OpId>(i));
     for (std::vector<OpId>& session : sessions_) {
-      if (history.timed())
-        std::stable_sort(session.begin(), session.end(), [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
+      if (history.timed()) std::ranges::stable_sort(session, [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
       OpId last_ok = kNoOp;
       for (const OpId op : session) {
         previous_[index(op)] = last_ok;
@@ -137,7 +136,7 @@ class ViewChecker {
 
   [[nodiscard]] bool keeps_agreed_order(const ProcessView& view) const {
     auto at = witness_.agreed.begin();
-    return std::all_of(view.order.begin(), view.order.end(), [&](OpId op) {
+    return std::ranges::all_of(view.order, [&](OpId op) {
       if (writes(op)) at = std::find(at, witness_.agreed.end(), op);
       return !writes(op) || at != witness_.agreed.end();
     });

@@ -25,7 +25,7 @@ namespace {
 /// The model over operations from which the verdict was inferred, or else its own.
 const Model& model_that_answered(const Verdict& verdict) {
   const std::span<const Model* const> models = operation_models();
-  return std::find(models.begin(), models.end(), verdict.implied_by) != models.end() ? *verdict.implied_by : *verdict.model;
+  return std::ranges::contains(models, verdict.implied_by) ? *verdict.implied_by : *verdict.model;
 }
 
 Finding finding_of_serial_order(const BaseRelations& relations, const Model& model, const Verdict& serial) {

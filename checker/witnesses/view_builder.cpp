@@ -99,7 +99,7 @@ class WritesInSight {
     Key& key = keys_[index(history_.key(write))];
     key.all.push_back(write);
     const auto later = [&](OpId other) { return facts_.relations.session_ordered(write, other); };
-    if (std::any_of(key.newest.begin(), key.newest.end(), later)) return;
+    if (std::ranges::any_of(key.newest, later)) return;
     std::erase_if(key.newest, [&](OpId other) { return facts_.relations.session_ordered(other, write); });
     key.newest.push_back(write);
   }
@@ -264,8 +264,8 @@ std::vector<ProcessView> build_views(const BaseRelations& relations, const Model
   for (std::size_t p = 0; p < relations.session_count(); ++p) {
     ProcessView view{.process = id_at<ProcessId>(p), .order = {}, .reads = {}};
     const std::span<const OpId> session = relations.session(view.process);
-    std::copy_if(session.begin(), session.end(), std::back_inserter(view.reads), [&](OpId op) { return relations.reads(op); });
-    if (std::any_of(session.begin(), session.end(), [&](OpId op) { return !relations.optional(op); })) wanted.push_back(std::move(view));
+    std::ranges::copy_if(session, std::back_inserter(view.reads), [&](OpId op) { return relations.reads(op); });
+    if (std::ranges::any_of(session, [&](OpId op) { return !relations.optional(op); })) wanted.push_back(std::move(view));
   }
   if (wanted.size() > attempts_max) return {};
   std::size_t attempts = 0;

@@ -14,6 +14,8 @@
 #include <utility>
 #include <vector>
 
+#include "checker/support/sort_and_unique.hpp"
+
 namespace clio {
 namespace {
 
@@ -101,13 +103,13 @@ Value cut(const Value& value, std::optional<std::size_t> difference) {
 /// After how many characters, or elements, two values differ.
 std::size_t shared_beginning(const Value& a, const Value& b) {
   if (const std::string *left = a.as_string(), *right = b.as_string(); left != nullptr && right != nullptr) {
-    const auto difference = std::mismatch(left->begin(), left->end(), right->begin(), right->end()).first - left->begin();
+    const auto difference = std::ranges::mismatch(*left, *right).in1 - left->begin();
     const std::vector<std::size_t> begins = characters_of(std::string_view(*left).substr(0, static_cast<std::size_t>(difference) + 1));
     return begins.empty() ? 0 : begins.size() - 1;
   }
   const Value::Array *left = a.as_array(), *right = b.as_array();
   if (left == nullptr || right == nullptr) return 0;
-  return static_cast<std::size_t>(std::mismatch(left->begin(), left->end(), right->begin(), right->end()).first - left->begin());
+  return static_cast<std::size_t>(std::ranges::mismatch(*left, *right).in1 - left->begin());
 }
 
 }  // namespace
@@ -127,8 +129,7 @@ ShortValues::ShortValues(const History& history, std::span<const OpId> operation
     add(history.process_name(history.process(op)));
   }
   for (auto& [shown, values] : alike) {
-    std::sort(values.begin(), values.end());
-    values.erase(std::unique(values.begin(), values.end()), values.end());
+    sort_and_unique(values);
     for (std::size_t i = 0; i < values.size() && values.size() > 1; ++i) {
       std::size_t shared = 0;
       if (i > 0) shared = shared_beginning(values[i], values[i - 1]);

@@ -16,7 +16,7 @@ Value::Array VersionWords::elements(OpId read) const {
 
 bool VersionWords::shows(OpId read, const Value& element) const {
   const Value::Array all = elements(read);
-  return std::find(all.begin(), all.end(), element) != all.end();
+  return std::ranges::contains(all, element);
 }
 
 bool VersionWords::agrees(OpId read, OpId write) const {

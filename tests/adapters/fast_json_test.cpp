@@ -15,9 +15,8 @@ namespace {
 
 bool same_tree(const Json& a, const Json& b) {
   const auto same_member = [](const Json::Member& x, const Json::Member& y) { return x.name == y.name && same_tree(x.value, y.value); };
-  return a.type == b.type && a.scalar == b.scalar &&
-         std::equal(a.items.begin(), a.items.end(), b.items.begin(), b.items.end(), same_tree) &&
-         std::equal(a.members.begin(), a.members.end(), b.members.begin(), b.members.end(), same_member);
+  return a.type == b.type && a.scalar == b.scalar && std::ranges::equal(a.items, b.items, same_tree) &&
+         std::ranges::equal(a.members, b.members, same_member);
 }
 
 /// Whether the fast reader takes the text.

@@ -50,7 +50,7 @@ TEST(FinalMarks, AContainsCoversOnlyItsElement) {
 TEST(FinalMarks, LintNamesAReaderThatNeverAnswered) {
   const auto warns = [](const std::string& more) {
     const std::vector<LintFinding> findings = lint(history_in("native", kOneMarkedRead + more));
-    return std::any_of(findings.begin(), findings.end(), [](const LintFinding& one) { return one.rule == "unanswered-final-reads"; });
+    return std::ranges::any_of(findings, [](const LintFinding& one) { return one.rule == "unanswered-final-reads"; });
   };
   EXPECT_TRUE(warns(R"({"process":2,"op":"read","key":0,"call":60,"return":65,"status":"fail","final":true})"));
   EXPECT_FALSE(warns(R"({"process":1,"op":"read","key":0,"call":60,"return":65,"status":"fail","final":true})"));
@@ -97,8 +97,8 @@ TEST(FinalMarks, AWriterKeepsMarksAndBoundOrSaysThatItCannot) {
     if (format.write == nullptr) continue;
     const History again = history_in(format.id, text_in(format.id, history));
     const std::string objections = objections_of(format.id, history);
-    EXPECT_NE(marks_of(again) == "..F", objections.find("final") != std::string::npos) << format.id;
-    EXPECT_NE(again.header().staleness == 7, objections.find("staleness") != std::string::npos) << format.id;
+    EXPECT_NE(marks_of(again) == "..F", objections.contains("final")) << format.id;
+    EXPECT_NE(again.header().staleness == 7, objections.contains("staleness")) << format.id;
   }
   EXPECT_EQ(history_in("columnar", text_in("columnar", history)).header().time_unit.exponent, -3);
 }

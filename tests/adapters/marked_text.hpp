@@ -50,7 +50,7 @@ inline std::string marks_of(const History& history) {
 
 inline bool has_note(const History& history, std::string_view part) {
   const std::vector<std::string> notes = note_texts(history.header());
-  return std::any_of(notes.begin(), notes.end(), [&](const std::string& note) { return note.contains(part); });
+  return std::ranges::any_of(notes, [&](const std::string& note) { return note.contains(part); });
 }
 
 }  // namespace clio::test

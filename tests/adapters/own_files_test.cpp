@@ -207,7 +207,7 @@ TEST(Lint, NamesKeysThatDifferInBlanksAlone) {
   for (const char* key : {"x", "x\u00a0"})
     builder.add({.kind = Kind::write, .process = builder.process(0), .key = builder.key(Value(key)), .value = builder.value(1)});
   const std::vector<LintFinding> findings = lint(std::move(builder).build().value());
-  EXPECT_TRUE(std::any_of(findings.begin(), findings.end(), [](const LintFinding& finding) { return finding.rule == "similar-names"; }));
+  EXPECT_TRUE(std::ranges::any_of(findings, [](const LintFinding& finding) { return finding.rule == "similar-names"; }));
 }
 
 }  // namespace

@@ -84,7 +84,7 @@ TEST(StatementLogs, AskAboutWritesThatMayHaveHadNoEffect) {
   const std::pair<const char*, const char*> results[] = {{"UPDATE 1", "UPDATE 0"}, {"OK", "(nil)"}, {"STORED", "NOT_STORED"},
                                                          {"200", "412"},           {"", "40001"},   {"", "-1"}};
   for (const auto& [first, second] : results)
-    EXPECT_TRUE(error("result", first, second).find("in the column 'result' for write operations") != std::string::npos) << second;
+    EXPECT_TRUE(error("result", first, second).contains("in the column 'result' for write operations")) << second;
   EXPECT_EQ(error("result", "", "5"), "");  // the previous value
   EXPECT_EQ(error("result", "17", "18"), "");
   EXPECT_TRUE(error("rows_affected", "1", "0").starts_with("found '0' in the column 'rows_affected'"));

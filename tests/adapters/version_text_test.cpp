@@ -72,7 +72,7 @@ std::vector<VersionedRow> event_rows(const std::vector<VersionedRow>& operations
     if (request.op == "read") request.value.clear();
     if (operation.type == "ok") events.emplace_back(operation).call = operation.response;
   }
-  std::stable_sort(events.begin(), events.end(), [](const VersionedRow& a, const VersionedRow& b) { return a.call < b.call; });
+  std::ranges::stable_sort(events, [](const VersionedRow& a, const VersionedRow& b) { return a.call < b.call; });
   return events;
 }
 

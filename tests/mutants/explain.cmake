@@ -106,7 +106,7 @@ mutant(NAME a_later_violation_is_told TESTS clio_evidence_tests FILE checker/min
   FIND "if (found.empty()) return core;" REPLACE "if (!core.empty()) return core;"
   CAUGHT_BY "LikeliestStory.IsOfTheFirstViolationInTimeOnAnyKey")
 mutant(NAME an_old_failed_write_is_blamed TESTS clio_evidence_tests FILE checker/minimise/likeliest_sources.cpp
-  FIND "on_key.end(), between) ? kNoOp : latest;" REPLACE "on_key.begin(), between) ? kNoOp : latest;"
+  FIND "any_of(on_key, between) ? kNoOp : latest;" REPLACE "any_of(on_key, between) ? latest : latest;"
   CAUGHT_BY "LikeliestStory.IsADirtyReadIfTheLatestWriteOfTheValueHasJustFailed")
 mutant(NAME a_write_that_is_seen_later_is_lost TESTS clio_evidence_tests FILE checker/diagnose/suspect.cpp
   FIND "if (!missed.empty() && around.fit_without(write))" REPLACE "if (!missed.empty())"

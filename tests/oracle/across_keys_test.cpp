@@ -40,7 +40,7 @@ Plan keys_in_separate_orders(Dice& dice) {
   std::vector<Step*> order;
   for (Step& step : plan.steps) order.push_back(&step);
   for (std::size_t i = 1; i < order.size(); ++i) std::swap(order[i], order[dice.below(i + 1)]);
-  std::stable_partition(order.begin(), order.end(), [](const Step* step) { return step->call == 0; });
+  std::ranges::stable_partition(order, [](const Step* step) { return step->call == 0; });
   std::array<int, 2> held{};
   const bool repeats_values = dice.chance(50);
   int fresh = 0;
@@ -126,7 +126,7 @@ TEST(AcrossKeys, TheLastSearchUsesTheCallersLimit) {
     plan.steps.back().kind = writes ? Kind::write : Kind::read;
     last.at(process) = moment / 20;
   }
-  std::stable_sort(plan.steps.begin(), plan.steps.end(), [](const Step& a, const Step& b) { return a.process < b.process; });
+  std::ranges::stable_sort(plan.steps, [](const Step& a, const Step& b) { return a.process < b.process; });
   CheckOptions options;
   options.limits.search_time = std::chrono::seconds(60);
   EXPECT_EQ(check(history_of(plan), kLinearizable, options).answer, Answer::satisfied);

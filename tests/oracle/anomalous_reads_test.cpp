@@ -37,8 +37,7 @@ bool is_ok_read(const History& history, OpId op) { return history.status(op) == 
 std::vector<OpId> reads_by_response(const History& history) {
   std::vector<OpId> reads = all_operations(history);
   std::erase_if(reads, [&](OpId op) { return !is_ok_read(history, op); });
-  std::stable_sort(reads.begin(), reads.end(),
-                   [&](OpId a, OpId b) { return history.timed() && history.response(a) < history.response(b); });
+  std::ranges::stable_sort(reads, [&](OpId a, OpId b) { return history.timed() && history.response(a) < history.response(b); });
   return reads;
 }
 
@@ -51,7 +50,7 @@ std::vector<OpId> updates_of(const History& history) {
 std::vector<OpId> anomalous_by_definition(const History& history, const ViolatedBy& violates) {
   std::vector<OpId> believed = updates_of(history), anomalous;
   for (const OpId read : reads_by_response(history)) {
-    const auto place = believed.insert(std::lower_bound(believed.begin(), believed.end(), read), read);
+    const auto place = believed.insert(std::ranges::lower_bound(believed, read), read);
     if (!violates(believed)) continue;
     believed.erase(place);
     anomalous.push_back(read);
@@ -77,9 +76,9 @@ void expect_evidence(const History& history, const AnomalyList& list, const Viol
   const std::vector<OpId> listed = listed_in(list), updates = updates_of(history);
   std::set<OpId> used;
   for (const auto& [op, counterexample] : list.operations) {
-    EXPECT_TRUE(std::binary_search(counterexample.begin(), counterexample.end(), op));
+    EXPECT_TRUE(std::ranges::binary_search(counterexample, op));
     std::vector<OpId> with_updates;
-    std::set_union(updates.begin(), updates.end(), counterexample.begin(), counterexample.end(), std::back_inserter(with_updates));
+    std::ranges::set_union(updates, counterexample, std::back_inserter(with_updates));
     EXPECT_TRUE(violates(with_updates)) << "operation " << index(op);
     for (const OpId other : counterexample) {
       if (list.is_of_reads()) {

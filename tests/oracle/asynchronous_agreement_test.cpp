@@ -43,7 +43,7 @@ class AsynchronousComparison {
     if (!closely) return;
     std::vector<const Model*> together(rows.begin(), rows.end());
     for (const Verdict& verdict : check(history, together)) compare(verdict, "with the others", true);
-    std::reverse(together.begin(), together.end());
+    std::ranges::reverse(together);
     for (const Verdict& verdict : check(history, together)) compare(verdict, "with the others, in reverse", true);
     if (expected_.contains(kRegular.id)) compare_least_bound();
   }
@@ -68,7 +68,7 @@ class AsynchronousComparison {
       return;
     }
     const Counterexample& example = *verdict.counterexample;
-    if (std::adjacent_find(example.operations.begin(), example.operations.end(), std::greater_equal<>()) != example.operations.end()) {
+    if (std::ranges::adjacent_find(example.operations, std::greater_equal<>()) != example.operations.end()) {
       complain() << "the counterexample is not sorted\n";
     } else if (!part_violates(history_, example.operations, row)) {
       complain() << "the counterexample violates nothing:";
@@ -183,7 +183,7 @@ void compare_with_marks_and_bounds(const Plan& plan, AsynchronousComparisons& co
       const Kind kind = plan.steps[index(op)].kind;
       return kind == Kind::read || kind == Kind::contains || kind == Kind::dequeue;
     };
-    if (std::all_of(marked.begin(), marked.end(), can_be_marked)) compare(with_final_marks(history_of(plan), marked), {&kEventual});
+    if (std::ranges::all_of(marked, can_be_marked)) compare(with_final_marks(history_of(plan), marked), {&kEventual});
   }
 }
 

@@ -33,7 +33,7 @@ StoreState fresh_store(const LongRun& run) {
 /// The sequential specification. Returns the answer, or nothing if the operation cannot happen now.
 std::optional<std::vector<int>> serve(Object object, const RunStep& step, int process, KeyState& state) {
   std::vector<int> answer;
-  const auto place = std::find(state.begin(), state.end(), step.argument);
+  const auto place = std::ranges::find(state, step.argument);
   switch (step.kind) {
     case Kind::read: return state;
     case Kind::write: state = {step.argument}; break;
@@ -45,8 +45,7 @@ std::optional<std::vector<int>> serve(Object object, const RunStep& step, int pr
     case Kind::add:
       if (object == Object::counter) state[0] += step.argument;
       if (object == Object::user) state[0] = (2 * state[0] + step.argument) % 11;
-      if (object == Object::set && place == state.end())
-        state.insert(std::lower_bound(state.begin(), state.end(), step.argument), step.argument);
+      if (object == Object::set && place == state.end()) state.insert(std::ranges::lower_bound(state, step.argument), step.argument);
       break;
     case Kind::remove: std::erase(state, step.argument); break;
     case Kind::contains: answer = {place != state.end() ? 1 : 0}; break;
@@ -98,7 +97,7 @@ class RunMaker {
     }
     for (std::size_t wrong = one_of<std::size_t>({0, 0, 0, 1, 1, 2, 4}); wrong > 0; --wrong) change_an_answer();
     if (dice_.chance(50))  // so that neither the file nor the numbers of the processes follow the time
-      std::stable_sort(run_.units.begin(), run_.units.end(), [](const RunUnit& a, const RunUnit& b) { return a.process > b.process; });
+      std::ranges::stable_sort(run_.units, [](const RunUnit& a, const RunUnit& b) { return a.process > b.process; });
     return std::move(run_);
   }
 
@@ -156,7 +155,7 @@ class RunMaker {
     }
     if (dice_.chance(2)) unit.status = Status::fail;
     if (timeouts_ > 0 && dice_.chance(12)) --timeouts_, unit.status = Status::unknown;
-    const bool looks = std::all_of(unit.steps.begin(), unit.steps.end(), only_looks_at);
+    const bool looks = std::ranges::all_of(unit.steps, only_looks_at);
     client.seen = std::max(client.seen, past_.size() - 1 - (looks ? dice_.below(std::min(lag_, past_.size())) : 0));
     store = past_[client.seen];
     const bool possible = perform(unit, store);
@@ -173,7 +172,7 @@ class RunMaker {
   }
 
   bool perform(RunUnit& unit, StoreState& store) const {
-    return std::all_of(unit.steps.begin(), unit.steps.end(), [&](RunStep& step) {
+    return std::ranges::all_of(unit.steps, [&](RunStep& step) {
       const auto answer = serve(run_.object, step, unit.process, store[step.key]);
       step.answer = answer.value_or(std::vector<int>());
       return answer.has_value();
@@ -253,12 +252,12 @@ class OrderSearch {
   OrderSearch(const LongRun& run, const Model& model, std::optional<std::size_t> key, std::size_t states_max)
       : run_(run), cas_writes_(model.unit == Unit::transaction), states_max_(states_max) {
     for (const RunUnit& unit : run.units) {
-      const bool looks = std::all_of(unit.steps.begin(), unit.steps.end(), only_looks_at);
+      const bool looks = std::ranges::all_of(unit.steps, only_looks_at);
       if (unit.status == Status::ok || (unit.status == Status::unknown && !looks)) {
         if (!key || unit.steps.front().key == *key) units_.push_back(&unit);
       }
     }
-    std::stable_sort(units_.begin(), units_.end(), [](const RunUnit* a, const RunUnit* b) { return a->call < b->call; });
+    std::ranges::stable_sort(units_, [](const RunUnit* a, const RunUnit* b) { return a->call < b->call; });
     const bool real_time = model.needs_times, sessions = model != kAdyaSerializable;
     before_.resize(units_.size());
     for (std::size_t a = 0; a < units_.size(); ++a) {
@@ -306,7 +305,7 @@ class OrderSearch {
   }
 
   bool fits(const RunUnit& unit, StoreState& store) const {
-    return std::all_of(unit.steps.begin(), unit.steps.end(), [&](const RunStep& step) {
+    return std::ranges::all_of(unit.steps, [&](const RunStep& step) {
       if (unit.status == Status::unknown && step.kind == Kind::cas && cas_writes_) store[step.key] = {step.expected};
       const auto answer = serve(run_.object, step, unit.process, store[step.key]);
       return answer && (unit.status == Status::unknown || *answer == step.answer);

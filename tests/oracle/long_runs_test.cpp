@@ -175,7 +175,7 @@ TEST_F(LongRuns, AreJudgedAsByAPlainSearchAndReachEveryMethod) {
   for (const std::string_view method : methods) EXPECT_TRUE(reached_.contains(method)) << "no history reached " << method;
   for (const auto& [method, decided] : reached_) {
     const bool inferred = method.ends_with(" holds") || method.ends_with(" is violated") || method == "linearizable";
-    EXPECT_TRUE(inferred || std::find(methods.begin(), methods.end(), method) != methods.end()) << "add to kOrderMethods: " << method;
+    EXPECT_TRUE(inferred || std::ranges::contains(methods, method)) << "add to kOrderMethods: " << method;
     std::cout << method << ": " << decided << "\n";
   }
   EXPECT_EQ(compared_.size(), 9 * 6U);

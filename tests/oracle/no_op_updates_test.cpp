@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <ranges>
 #include <string>
 #include <vector>
 
@@ -86,7 +87,7 @@ class StoreRun {
 
 /// Lets the last read return what an earlier operation on its key showed.
 Plan with_old_result(Plan plan, Dice& dice) {
-  const auto read = std::find_if(plan.steps.rbegin(), plan.steps.rend(), [](const Step& step) { return step.kind == Kind::read; });
+  const auto read = std::ranges::find_if(std::views::reverse(plan.steps), [](const Step& step) { return step.kind == Kind::read; });
   const Step& old = plan.steps[dice.below(plan.steps.size())];
   if (read == plan.steps.rend() || read->status != Status::ok || old.key != read->key || !old.success || !old.version) return plan;
   read->value = old.value, read->version = old.version;

@@ -16,7 +16,7 @@ namespace clio::oracle {
 namespace {
 
 Plan with_a_coarse_clock(Plan plan, Time tick) {
-  std::stable_sort(plan.steps.begin(), plan.steps.end(), [](const Step& a, const Step& b) { return a.call < b.call; });
+  std::ranges::stable_sort(plan.steps, [](const Step& a, const Step& b) { return a.call < b.call; });
   for (Step& step : plan.steps) step.call /= tick, step.response /= tick;
   return plan;
 }
@@ -50,14 +50,14 @@ Plan busy_register(int pairs) {
     for (const Kind kind : {Kind::write, Kind::read})
       plan.steps.push_back({.kind = kind, .process = i % 4, .value = i + 1, .call = i / 50, .response = i / 50});
   }
-  std::stable_sort(plan.steps.begin(), plan.steps.end(), [](const Step& a, const Step& b) { return a.process < b.process; });
+  std::ranges::stable_sort(plan.steps, [](const Step& a, const Step& b) { return a.process < b.process; });
   return plan;
 }
 
 TEST(OwnOrder, ShowsAStaleReadWithinOneTickOfALongHistory) {
   Plan plan = busy_register(1'000);
   for (const Model* model : {&kLinearizable, &kRegular}) EXPECT_EQ(check(history_of(plan), *model).answer, Answer::satisfied);
-  Step& read = *std::find_if(plan.steps.begin(), plan.steps.end(), [](const Step& s) { return s.kind == Kind::read && s.value == 525; });
+  Step& read = *std::ranges::find_if(plan.steps, [](const Step& s) { return s.kind == Kind::read && s.value == 525; });
   read.value -= 4;  // what its process wrote before
   for (const Model* model : {&kLinearizable, &kRegular}) {
     const Verdict verdict = check(history_of(plan), *model);
@@ -87,7 +87,7 @@ Plan busy_container(Dice& dice, Object object, int clients, int count, int per_t
     }
     plan.steps.push_back(step);
   }
-  std::stable_sort(plan.steps.begin(), plan.steps.end(), [](const Step& a, const Step& b) { return a.process < b.process; });
+  std::ranges::stable_sort(plan.steps, [](const Step& a, const Step& b) { return a.process < b.process; });
   return plan;
 }
 

@@ -35,7 +35,7 @@ Plan gossiped_lists(Dice& dice, int steps, unsigned wrong_percent) {
     } else {
       const std::vector<int>& other = replicas[dice.below(replicas.size())];
       std::vector<int> merged;
-      std::set_union(replica.begin(), replica.end(), other.begin(), other.end(), std::back_inserter(merged));
+      std::ranges::set_union(replica, other, std::back_inserter(merged));
       replica = merged;
       std::erase_if(merged, [&](int element) { return plan.steps[static_cast<std::size_t>(element - 1)].key != step.key; });
       if (!merged.empty() && dice.chance(wrong_percent)) {

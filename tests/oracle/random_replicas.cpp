@@ -121,14 +121,14 @@ class ReplicatedRun {
       const bool before_its_call = step.status == Status::unknown && dice_.chance(15);  // as a wrong clock would have it
       found.emplace_back(before_its_call ? step.call - dice_.between(1, 10) : dice_.between(step.call, latest), i);
     }
-    std::sort(found.begin(), found.end());
+    std::ranges::sort(found);
     return found;
   }
 
   Simulated held_at(std::size_t replica, int key, Time instant, bool shared_order) {
     std::vector<Update> arrived = updates_;
     std::erase_if(arrived, [&](const Update& update) { return update.step.key != key || update.arrival[replica] > instant; });
-    std::stable_sort(arrived.begin(), arrived.end(), [&](const Update& a, const Update& b) {
+    std::ranges::stable_sort(arrived, [&](const Update& a, const Update& b) {
       return shared_order ? a.rank < b.rank : a.arrival[replica] < b.arrival[replica];
     });
     Simulated held = initially_simulated(plan_);

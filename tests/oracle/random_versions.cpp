@@ -25,7 +25,7 @@ Plan with_versions(Plan plan, Versions kind, Dice& dice) {
   for (Step& step : plan.steps) {
     if (is_updating(step)) writes.push_back(&step);
   }
-  std::stable_sort(writes.begin(), writes.end(), [](const Step* a, const Step* b) { return a->call < b->call; });
+  std::ranges::stable_sort(writes, [](const Step* a, const Step* b) { return a->call < b->call; });
   if (writes.size() > 1 && dice.chance(30)) std::swap(writes[dice.below(writes.size())], writes[dice.below(writes.size())]);
   std::int64_t next = 0;
   for (Step* write : writes) write->version = next += next < 8 ? dice.between(1, 2) : 1;

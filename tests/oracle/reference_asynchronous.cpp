@@ -26,7 +26,7 @@ OpList operations_where(const History& h, const std::function<bool(OpId)>& wante
   return found;
 }
 
-bool is_among(const OpList& list, OpId op) { return std::find(list.begin(), list.end(), op) != list.end(); }
+bool is_among(const OpList& list, OpId op) { return std::ranges::contains(list, op); }
 
 bool reads_by_name(const History& h, OpId op) {
   if (h.kind(op) == Kind::call) return h.header().user->only_reads(operation_name(h, op));
@@ -81,9 +81,9 @@ bool key_has_order(const History& h, KeyId key, const OrderQuestion& question) {
     const State state = std::move(open.back());
     open.pop_back();
     const OpList& left = state.first;
-    if (std::none_of(left.begin(), left.end(), needed)) return true;
+    if (std::ranges::none_of(left, needed)) return true;
     for (const OpId op : left) {
-      if (std::any_of(left.begin(), left.end(), [&](OpId other) { return other != op && question.before(other, op); })) continue;
+      if (std::ranges::any_of(left, [&](OpId other) { return other != op && question.before(other, op); })) continue;
       State next = state;
       if (h.object() == Object::counter) {
         if (h.kind(op) == Kind::read && !returns_the_sum(h, op, own, left)) continue;
@@ -126,7 +126,7 @@ bool each_read_holds_alone(const History& h) {
                          .before = [&](OpId a, OpId b) { return returns_before(h, a, b) || is_earlier_in_its_process(h, a, b); }});
   };
   const OpList reads = operations_where(h, [&](OpId op) { return is_ok_read(h, op); });
-  return holds_with(kNoOp) && std::all_of(reads.begin(), reads.end(), holds_with);
+  return holds_with(kNoOp) && std::ranges::all_of(reads, holds_with);
 }
 
 bool final_reads_converge(const History& h, const OpList& finals) {
@@ -167,7 +167,7 @@ bool queue_keeps_its_elements(const History& h, const OpList& finals) {
   for (const OpId drain : finals) {
     OpList missing = on_key_of(drain, Kind::enqueue, Status::ok);
     for (const OpId taken : on_key_of(drain, Kind::dequeue, Status::ok)) {
-      const auto match = std::find_if(missing.begin(), missing.end(), [&](OpId op) { return h.value(op) == h.value(taken); });
+      const auto match = std::ranges::find_if(missing, [&](OpId op) { return h.value(op) == h.value(taken); });
       if (match != missing.end()) missing.erase(match);
     }
     if (missing.size() > on_key_of(drain, Kind::dequeue, Status::unknown).size()) return false;
@@ -188,13 +188,13 @@ std::optional<bool> eventual_verdict(const History& h) {
   const OpList finals = final_by_definition(h);
   const OpList writes = operations_where(h, [&](OpId op) { return is_ok_write(h, op); });
   const auto has_answer = [&](OpId op) { return h.kind(op) == Kind::call && h.success(op); };
-  if (finals.empty() || std::any_of(writes.begin(), writes.end(), has_answer)) return std::nullopt;
+  if (finals.empty() || std::ranges::any_of(writes, has_answer)) return std::nullopt;
   if (!keeps_eventual(h, finals)) return false;
   for (const OpId write : writes) {
     const auto covers = [&](OpId read) {
       return h.key(read) == h.key(write) && (h.kind(read) != Kind::contains || h.value(read) == h.value(write));
     };
-    if (std::none_of(finals.begin(), finals.end(), covers)) return std::nullopt;
+    if (std::ranges::none_of(finals, covers)) return std::nullopt;
   }
   return true;
 }
@@ -202,7 +202,7 @@ std::optional<bool> eventual_verdict(const History& h) {
 bool object_has_reads(const History& h) {
   if (h.object() != Object::user) return h.object() != Object::queue;
   const std::vector<std::string>& names = h.header().user->operations();
-  return std::any_of(names.begin(), names.end(), [&](const std::string& name) { return h.header().user->only_reads(name); });
+  return std::ranges::any_of(names, [&](const std::string& name) { return h.header().user->only_reads(name); });
 }
 
 }  // namespace
@@ -214,10 +214,10 @@ std::vector<OpId> final_by_definition(const History& h) {
       return operations_where(h, [&](OpId op) { return fits(op) && h.status(op) == Status::ok; }).size();
     };
     OpList drain = operations_where(h, [&](OpId op) { return h.key(op) == key && h.marked_final(op); });
-    if (h.timed()) std::stable_sort(drain.begin(), drain.end(), [&](OpId a, OpId b) { return h.call(a) < h.call(b); });
+    if (h.timed()) std::ranges::stable_sort(drain, [&](OpId a, OpId b) { return h.call(a) < h.call(b); });
     const auto found_empty = [&](OpId op) { return h.status(op) == Status::ok && h.value(op) == kNull; };
     const auto missing = [&](OpId op) { return count(Kind::enqueue, h.value(op)) > count(Kind::dequeue, h.value(op)); };
-    return h.object() == Object::queue && h.status(drain.back()) != Status::ok && std::none_of(drain.begin(), drain.end(), found_empty) &&
+    return h.object() == Object::queue && h.status(drain.back()) != Status::ok && std::ranges::none_of(drain, found_empty) &&
            !operations_where(h, missing).empty();
   };
   return operations_where(h, [&](OpId read) {
@@ -257,7 +257,7 @@ std::optional<Wide> least_bound_by_definition(const History& h) {
       bounds.insert(Wide{h.call(read)} - h.response(earlier) - h.header().clock_uncertainty);
     }
   }
-  const auto least = std::find_if(bounds.begin(), bounds.end(), [&](Wide bound) { return holds_with_bound(h, bound); });
+  const auto least = std::ranges::find_if(bounds, [&](Wide bound) { return holds_with_bound(h, bound); });
   return least == bounds.end() ? std::nullopt : std::optional(*least);
 }
 

@@ -121,7 +121,7 @@ class TableRuns {
     const Value request = h_.value_at(h_.expected(op));
     Table rows;
     std::vector<std::pair<Value, Value>> in_order(table.begin(), table.end());
-    if (is_descending(request)) std::reverse(in_order.begin(), in_order.end());
+    if (is_descending(request)) std::ranges::reverse(in_order);
     for (const auto& [key, value] : in_order) {
       if (!is_full(request, rows) && is_in_range(request, key) && is_selected(request, value)) rows[key] = value;
     }
@@ -226,7 +226,7 @@ class EventViews {
     }
     base_ = transitive_closure(base_);
     if (reflexive_somewhere(base_)) return false;
-    return std::all_of(reads_.begin(), reads_.end(), [&](const KeyRead& read) {
+    return std::ranges::all_of(reads_, [&](const KeyRead& read) {
       if (model_ == kWeakCausal) return is_not_overwritten(read);
       viewer_ = h_.process(op(read.by));
       Set events = 0;
@@ -273,7 +273,7 @@ History history_of_key(const History& h, KeyId key) {
     Operation row = h.at(id_at<OpId>(i));
     if (row.kind == Kind::scan) {
       const std::vector<ScannedKey> scanned = keys_scanned_by(h, id_at<OpId>(i));
-      const auto found = std::find_if(scanned.begin(), scanned.end(), [&](const ScannedKey& one) { return one.key == key; });
+      const auto found = std::ranges::find_if(scanned, [&](const ScannedKey& one) { return one.key == key; });
       if (found == scanned.end()) continue;
       row.kind = Kind::read;
       row.value = found->value;

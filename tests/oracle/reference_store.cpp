@@ -54,7 +54,7 @@ class StoreSearch {
     }
     for (std::size_t t = 0; t < transactions_.size() && !required.empty(); ++t) {
       if (state.is_done[t] || transactions_[t].front().status == Status::fail) continue;
-      if (std::any_of(required.begin(), required.end(), [&](std::size_t other) { return precedes(other, t); })) continue;
+      if (std::ranges::any_of(required, [&](std::size_t other) { return precedes(other, t); })) continue;
       State next = state;
       next.is_done[t] = true;
       const std::int64_t last = numbering_ == Numbering::revisions ? std::max(highest_, state.revision + 1) : 0;

@@ -22,9 +22,9 @@ class VersionChoice {
         const auto differs = [&](const auto& it) {
           return same_version(it, write, *h_.version(write)) && h_.value(it.first) != h_.value(write);
         };
-        if (std::any_of(versions.begin(), versions.end(), differs)) return false;
+        if (std::ranges::any_of(versions, differs)) return false;
         versions[write] = *h_.version(write);
-      } else if (std::any_of(sources_.begin(), sources_.end(), is_read_with_version)) {
+      } else if (std::ranges::any_of(sources_, is_read_with_version)) {
         open.push_back(write);
       }
     }
@@ -47,11 +47,11 @@ class VersionChoice {
 
   bool choose_for(std::vector<OpId> open) {
     constexpr std::int64_t kLowest = -3, kHighest = 24;  // around all versions that the tests use
-    if (open.empty()) return std::all_of(sources_.begin(), sources_.end(), [&](const auto& it) { return is_latest(it.second, it.first); });
+    if (open.empty()) return std::ranges::all_of(sources_, [&](const auto& it) { return is_latest(it.second, it.first); });
     const OpId write = open.back();
     open.pop_back();
     for (std::int64_t version = kLowest; version <= kHighest; ++version) {
-      if (std::any_of(versions.begin(), versions.end(), [&](const auto& it) { return same_version(it, write, version); })) continue;
+      if (std::ranges::any_of(versions, [&](const auto& it) { return same_version(it, write, version); })) continue;
       versions[write] = version;
       if (choose_for(open)) return true;
       versions.erase(write);

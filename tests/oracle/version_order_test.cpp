@@ -133,7 +133,7 @@ TEST(VersionOrder, TheHighestVersionWinsUnderEventual) {
   std::map<Answer, int> answers;
   for_random_plans(3'000, [&](Plan plan) {
     const auto is_cas = [](const Step& step) { return step.kind == Kind::cas; };
-    if (declared(plan).transactional() || std::any_of(plan.steps.begin(), plan.steps.end(), is_cas)) return;
+    if (declared(plan).transactional() || std::ranges::any_of(plan.steps, is_cas)) return;
     // All reads become final, and concurrent like all updates. Then eventual asks no more than linearizable.
     plan = freed(plan, [](const Step&) { return true; });
     plan.timed = true, plan.uncertainty = 0;

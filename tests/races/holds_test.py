@@ -128,7 +128,7 @@ class Holds(unittest.TestCase):
         self.assertNotIn("paused thread", said)
 
     def test_a_stripped_library_has_sites(self):
-        self.run_program("c++", "-std=c++20", "-O1", "-s", "-shared", "-fPIC", f"-I{HERE.parents[1]}", HERE / "store.cpp", "-o", "libstore.so")
+        self.run_program("c++", "-std=c++23", "-O1", "-s", "-shared", "-fPIC", f"-I{HERE.parents[1]}", HERE / "store.cpp", "-o", "libstore.so")
         self.run_program("c++", "./libstore.so", "-o", "races-store")
         self.short_run(STORE + "none")
         self.assertTrue(any(site.startswith("libstore.so+0x") for site in self.sites()["held_locks"]))

@@ -23,7 +23,7 @@ RunConfig run_with(std::initializer_list<std::pair<const char*, const char*>> se
 
 bool promises_eventual(const RunConfig& config) {
   const Promise promise = promise_of(config);
-  return std::find(promise.keeps.begin(), promise.keeps.end(), "eventual") != promise.keeps.end();
+  return std::ranges::contains(promise.keeps, "eventual");
 }
 
 History simulated_history(const RunConfig& config) { return history_of(simulate(config), config, header_of(config)); }

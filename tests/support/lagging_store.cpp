@@ -28,7 +28,7 @@ class LaggingRun {
       if (client.free_at < kTick * tick) operations.push_back(ask(client, number % kNodes, tick));
     }
     if (store_.planted) plant(operations);
-    std::stable_sort(operations.begin(), operations.end(), [](const Operation& a, const Operation& b) { return a.call < b.call; });
+    std::ranges::stable_sort(operations, [](const Operation& a, const Operation& b) { return a.call < b.call; });
     for (const Operation& operation : operations) builder_.add(operation);
     return *std::move(builder_).build();
   }

@@ -33,7 +33,7 @@ Value answer_of(const Access::Read& read, Object object) {
   for (const Write& write : read.shown) {
     if (write.kind != Kind::erase && write.kind != Kind::remove) values.emplace_back(write.value);
   }
-  if (object == Object::set) std::sort(values.begin(), values.end());
+  if (object == Object::set) std::ranges::sort(values);
   if (object != Object::register_) return values;
   return values.empty() ? Value() : values.front();
 }

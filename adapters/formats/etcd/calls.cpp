@@ -34,15 +34,15 @@ const char* operation_of(const Request& request) {
 }
 
 bool shows_versions(const Request& request) {
-  return std::any_of(request.results.begin(), request.results.end(), [](const Found& found) {
-    return std::any_of(found.entries.begin(), found.entries.end(), [](const Entry& entry) { return entry.version != 0; });
+  return std::ranges::any_of(request.results, [](const Found& found) {
+    return std::ranges::any_of(found.entries, [](const Entry& entry) { return entry.version != 0; });
   });
 }
 
 /// Whether it cannot change the store, whatever its outcome. Nobody can use a lease whose id is unknown.
 bool is_harmless(const Request& request) {
   const auto reads = [](const std::vector<Step>& steps) {
-    return std::all_of(steps.begin(), steps.end(), [](const Step& step) { return step.type == Step::Type::range; });
+    return std::ranges::all_of(steps, [](const Step& step) { return step.type == Step::Type::range; });
   };
   switch (request.type) {
     case Type::range:
@@ -63,7 +63,7 @@ class CallMaker {
         calls_(object),
         mvcc_(std::binary_search(object->operations().begin(), object->operations().end(), "snapshot")),
         deduces_(object->source() == shipped_object("etcd-mvcc")->source()),
-        versions_(mvcc_ && std::any_of(requests.begin(), requests.end(), shows_versions)) {
+        versions_(mvcc_ && std::ranges::any_of(requests, shows_versions)) {
     builder_.header().object = Object::user;
     builder_.header().user = object;
     builder_.header().time_unit.exponent = -9;  // Go's time.Duration
@@ -130,7 +130,7 @@ class CallMaker {
     for (const Request& request : requests_) {
       if (request.reads_the_past()) ranges.push_back(&request);
     }
-    std::stable_sort(ranges.begin(), ranges.end(), [](const Request* a, const Request* b) { return a->response < b->response; });
+    std::ranges::stable_sort(ranges, [](const Request* a, const Request* b) { return a->response < b->response; });
     std::set<std::pair<Value, Value>> added;
     for (const Request* range : ranges) {
       Members asked = arguments_of(*range);
@@ -164,7 +164,7 @@ class CallMaker {
       asked.emplace_back("lease", request.lease);
     }
     const auto shows_keys = [](const Found& found) { return !found.entries.empty(); };
-    if (mvcc_ && !versions_ && std::any_of(request.results.begin(), request.results.end(), shows_keys)) {
+    if (mvcc_ && !versions_ && std::ranges::any_of(request.results, shows_keys)) {
       asked.emplace_back("no_versions", true);
     }
     return asked;

@@ -44,7 +44,7 @@ void add_notes_on_folder(const std::string& folder, std::span<const SessionFile>
   bool servers = false;
   for (const std::string& path : *files) {
     const std::string name = path.substr(std::min(path.find_first_not_of('/', folder.size()), path.size()));
-    if (std::any_of(read.begin(), read.end(), [&](const SessionFile& file) { return file.name == name; })) continue;
+    if (std::ranges::any_of(read, [&](const SessionFile& file) { return file.name == name; })) continue;
     if (name.starts_with("server-")) {
       servers = true;
     } else if (name.contains("watch")) {
@@ -67,7 +67,7 @@ HistoryOrErrors read_etcd(std::string_view text, const ReadOptions& options) {
   std::vector<Warning> notes = etcd::notes_on_members(report);
   // A client goes on under a new id after an unanswered request, so one client's requests are known by not overlapping.
   const auto overlap = [](const etcd::Request& a, const etcd::Request& b) { return b.call < a.response && a.client != b.client; };
-  if (!report.requests.empty() && std::adjacent_find(report.requests.begin(), report.requests.end(), overlap) == report.requests.end()) {
+  if (!report.requests.empty() && std::ranges::adjacent_find(report.requests, overlap) == report.requests.end()) {
     notes.push_back({"one-client",
                      "this file may contain only one client's requests; if other clients ran at the same time, pass the whole report "
                      "directory, which contains the requests of all clients",
@@ -90,8 +90,7 @@ HistoryOrErrors read_etcd_folder(std::span<const SessionFile> files, const ReadO
 
 bool recognises_etcd(std::string_view beginning) {
   std::string dense;
-  std::copy_if(beginning.begin(), beginning.end(), std::back_inserter(dense),
-               [](char letter) { return !std::string_view(" \t\r\n").contains(letter); });
+  std::ranges::copy_if(beginning, std::back_inserter(dense), [](char letter) { return !std::string_view(" \t\r\n").contains(letter); });
   return dense.starts_with("{\"ClientId\":") && dense.contains("\"Input\":{\"Type\":");
 }
 

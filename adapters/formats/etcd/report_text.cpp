@@ -24,7 +24,7 @@ std::string quoted_word(const std::string& word) { return Value(shortened(word, 
 bool is_zero(const Json& json) {
   const auto zero_member = [](const Json::Member& member) { return is_zero(member.value); };
   const Value& scalar = json.scalar;
-  return json.items.empty() && std::all_of(json.members.begin(), json.members.end(), zero_member) &&
+  return json.items.empty() && std::ranges::all_of(json.members, zero_member) &&
          (scalar.is_null() || scalar == Value(false) || scalar == Value(0) || scalar == Value(""));
 }
 
@@ -87,7 +87,7 @@ class RequestReader {
   void expect(const Json& json, std::string_view name, Names known) {
     if (json.type != Json::Type::null && json.type != Json::Type::object) wrong_type(json, name, "an object");
     for (const Json::Member& found : json.members) {
-      if (std::find(known.begin(), known.end(), found.name) != known.end()) continue;
+      if (std::ranges::contains(known, found.name)) continue;
       if (!is_zero(found.value)) {
         throw BadRequest("found the unknown field " + quoted_word(found.name) + " in " + std::string(name) +
                          "; the report may be from a newer version of etcd");

@@ -59,7 +59,7 @@ Revisions::Revisions(std::span<const Request> requests) {
     highest = std::max(highest, may_compact ? request.revision : request.answered_at.value_or(0));
     latest_call = std::min(latest_call, request.call);
   }
-  std::stable_sort(answered.begin(), answered.end(), [](const Request* a, const Request* b) { return a->response < b->response; });
+  std::ranges::stable_sort(answered, [](const Request* a, const Request* b) { return a->response < b->response; });
   Revision reached = 1;
   latest_call_[reached] = latest_call;
   for (const Request* request : answered) {
@@ -127,7 +127,7 @@ bool Revisions::may_hold(const Condition& condition, Revision revision) const {
 
 bool Revisions::branch_may_create(std::span<const Step> steps, Revision revision) const {
   const auto puts_key = [&](const std::string& key) {
-    return std::any_of(steps.begin(), steps.end(), [&](const Step& step) { return step.type == Step::Type::put && step.key == key; });
+    return std::ranges::any_of(steps, [&](const Step& step) { return step.type == Step::Type::put && step.key == key; });
   };
   const auto keys = keys_put_.find(revision);
   if (keys != keys_put_.end() && !std::all_of(keys->second.begin(), keys->second.end(), puts_key)) return false;
@@ -137,14 +137,14 @@ bool Revisions::branch_may_create(std::span<const Step> steps, Revision revision
     const auto later = puts->second.lower_bound(revision);
     return later != puts->second.begin() && std::prev(later)->second >= revision;
   };
-  return std::any_of(steps.begin(), steps.end(), [](const Step& step) { return step.type != Step::Type::range; }) &&
-         std::none_of(steps.begin(), steps.end(), changes_what_lasted);
+  return std::ranges::any_of(steps, [](const Step& step) { return step.type != Step::Type::range; }) &&
+         std::ranges::none_of(steps, changes_what_lasted);
 }
 
 bool Revisions::may_create(const Request& request, Revision revision) const {
   if (request.type == Request::Type::lease_revoke) return !keys_put_.contains(revision);
   const auto holds = [&](const Condition& condition) { return may_hold(condition, revision); };
-  return (std::all_of(request.conditions.begin(), request.conditions.end(), holds) && branch_may_create(request.on_success, revision)) ||
+  return (std::ranges::all_of(request.conditions, holds) && branch_may_create(request.on_success, revision)) ||
          branch_may_create(request.on_failure, revision);
 }
 

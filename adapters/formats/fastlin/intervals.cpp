@@ -39,7 +39,7 @@ constexpr std::array kMethods{Method{"enq", Type::queue, true, true},           
 
 std::string in_capitals(std::string_view word) {
   std::string text(word);
-  std::transform(text.begin(), text.end(), text.begin(), [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+  std::ranges::transform(text, text.begin(), [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
   return text;
 }
 
@@ -51,14 +51,13 @@ std::string_view object_of(LineCursor& cursor) {
 }
 
 std::optional<Type> type_named(std::string_view name) {
-  const auto found =
-      std::find_if(kNames.begin(), kNames.end(), [&](const Name& known) { return in_capitals(known.name) == in_capitals(name); });
+  const auto found = std::ranges::find_if(kNames, [&](const Name& known) { return in_capitals(known.name) == in_capitals(name); });
   return found == kNames.end() ? std::nullopt : std::optional(found->type);
 }
 
 bool has(IntervalTool tool, const Method& method) { return tool == IntervalTool::fastlin ? method.fastlin : method.fptlin; }
 bool has(IntervalTool tool, Type type) {
-  return std::any_of(kMethods.begin(), kMethods.end(), [&](const Method& method) { return method.type == type && has(tool, method); });
+  return std::ranges::any_of(kMethods, [&](const Method& method) { return method.type == type && has(tool, method); });
 }
 
 /// 0 or 1: whether the method did what it says.
@@ -116,9 +115,8 @@ std::string IntervalObject::take_operation(LineCursor& cursor, Operation& row) {
   (void)cursor.at_end();
   const std::size_t place = cursor.position();
   const std::string word = in_capitals(cursor.word());
-  const auto method = std::find_if(kMethods.begin(), kMethods.end(), [&](const Method& known) {
-    return known.type == *type_ && has(tool_, known) && in_capitals(known.name) == word;
-  });
+  const auto method = std::ranges::find_if(
+      kMethods, [&](const Method& known) { return known.type == *type_ && has(tool_, known) && in_capitals(known.name) == word; });
   if (method == kMethods.end()) {
     cursor.go_to(place);
     return cursor.wrong(methods(true));
@@ -217,9 +215,8 @@ void put_ends_before_starts(std::vector<Operation>& rows, Header& header) {
   std::vector<Time> starts;
   starts.reserve(rows.size());
   for (const Operation& row : rows) starts.push_back(row.call);
-  std::sort(starts.begin(), starts.end());
-  const auto meets = std::find_if(rows.begin(), rows.end(),
-                                  [&](const Operation& row) { return std::binary_search(starts.begin(), starts.end(), row.response); });
+  std::ranges::sort(starts);
+  const auto meets = std::ranges::find_if(rows, [&](const Operation& row) { return std::ranges::binary_search(starts, row.response); });
   if (meets == rows.end()) return;
   const Time shared = meets->response;
   add_reader_note(header, "times were tripled to break ties, so that one operation ends before the next starts: the file's time " +

@@ -31,7 +31,7 @@ std::string shipped_object_for(const Log& log, std::string_view text, edn::Lexer
   for (const Recorded& recorded : log.operations) words.insert(word_of_function(recorded, text, lexer));
   for (const ShippedObject& shipped : shipped_objects()) {
     const std::vector<std::string>& known = shipped_object(shipped.name)->operations();
-    if (std::includes(known.begin(), known.end(), words.begin(), words.end())) return std::string(shipped.name);
+    if (std::ranges::includes(known, words)) return std::string(shipped.name);
   }
   return {};
 }
@@ -117,7 +117,7 @@ void NilReads::look(const Operation& row) {
 }
 
 Warning NilReads::warning() const {
-  const auto key = std::find_if(keys_.begin(), keys_.end(), [](const Key& k) { return !k.emptied && k.written < k.nil_read; });
+  const auto key = std::ranges::find_if(keys_, [](const Key& k) { return !k.emptied && k.written < k.nil_read; });
   if (key == keys_.end()) return {};
   const std::string line = "line " + std::to_string(key->line);
   return {"nil-after-write",

@@ -95,11 +95,11 @@ class CallReader {
       if (recorded.final && !row.final) unmarked = calls_.back().operation;
     }
     if (!unmarked.empty()) add_reader_note(header, "final marks were ignored: " + not_a_read(*options_.object, unmarked));
-    if (values_hold_keys()) std::for_each(calls_.begin(), calls_.end(), split_key);
+    if (values_hold_keys()) std::ranges::for_each(calls_, split_key);
     for (std::size_t i = 0; i < calls_.size(); ++i) {
       if (split_cas(calls_[i])) answer_cas(log.operations[i], rows_[i], calls_[i]);
     }
-    const bool results = std::any_of(log.members.begin(), log.members.end(), [](const FurtherMember& m) { return m.name == "result"; });
+    const bool results = std::ranges::any_of(log.members, [](const FurtherMember& m) { return m.name == "result"; });
     std::vector<InputError> errors = events::fill_rows(rows_, calls_, {.has_results = results}, options_, builder_);
     if (!errors.empty()) return Unexpected(std::move(errors));
     for (const Operation& row : rows_) builder_.add(row);
@@ -110,8 +110,7 @@ class CallReader {
   Value form(const Span& span) { return plain_value(span, text_, lexer_); }
 
   void add_further(const Log& log, std::uint32_t position, Value::Members& members) {
-    auto member =
-        std::partition_point(log.members.begin(), log.members.end(), [&](const FurtherMember& m) { return m.position < position; });
+    auto member = std::ranges::partition_point(log.members, [&](const FurtherMember& m) { return m.position < position; });
     for (; member != log.members.end() && member->position == position; ++member) {
       if (events::member_of(members, member->name) == nullptr) members.emplace_back(member->name, form(member->value));
     }

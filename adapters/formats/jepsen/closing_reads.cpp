@@ -33,7 +33,7 @@ class ClosingReads {
   std::string after_a_pause(const TimeUnit& unit) {
     const Result<Time, std::string> least = time_of(kQuietMin, unit);
     const auto by_call = [](const Recorded& a, const Recorded& b) { return a.call < b.call; };
-    if (!least || !std::is_sorted(operations_.begin(), operations_.end(), by_call)) return {};
+    if (!least || !std::ranges::is_sorted(operations_, by_call)) return {};
     std::uint64_t longest = 0, second = 0;
     std::size_t first = 0;  // behind the longest pause
     Time busy_until = operations_.front().call;

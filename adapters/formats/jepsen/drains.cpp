@@ -86,11 +86,11 @@ void note_lost(Log& log, const Recorded& drain, bool stack) {
 
 void expand_drains(Log& log, std::string_view text, Lexer& lexer) {
   const auto is_drain = [](const Recorded& recorded) { return recorded.function == Function::drain; };
-  if (std::none_of(log.operations.begin(), log.operations.end(), is_drain)) return;
+  if (std::ranges::none_of(log.operations, is_drain)) return;
   log.drained = true;
   const std::vector<std::uint32_t> answers = answers_before(log);
-  const bool stack = std::any_of(log.operations.begin(), log.operations.end(),
-                                 [](const Recorded& r) { return r.function == Function::push || r.function == Function::pop; });
+  const bool stack =
+      std::ranges::any_of(log.operations, [](const Recorded& r) { return r.function == Function::push || r.function == Function::pop; });
   const std::set<std::string_view> emptied = emptied_at_the_end(log, text, lexer);
   std::vector<Recorded> all;
   all.reserve(log.operations.size());
@@ -108,7 +108,7 @@ void expand_drains(Log& log, std::string_view text, Lexer& lexer) {
     }
     if (recorded.outcome == Outcome::fail) continue;
     const auto same_key = [&](const Recorded* other) { return other->asked.of(text) == recorded.asked.of(text); };
-    if (recorded.outcome != Outcome::ok && std::none_of(crashed.begin(), crashed.end(), same_key)) crashed.push_back(&recorded);
+    if (recorded.outcome != Outcome::ok && std::ranges::none_of(crashed, same_key)) crashed.push_back(&recorded);
     if (recorded.outcome == Outcome::open) continue;
     if (!elements_of(recorded, text, lexer, elements)) {
       if (recorded.outcome == Outcome::ok) all.push_back(recorded);  // whoever reads its value says what is wrong

@@ -29,7 +29,7 @@ constexpr std::array kFunctions{
 }  // namespace
 
 Function function_named(std::string_view name) {
-  const auto found = std::find_if(kFunctions.begin(), kFunctions.end(), [&](const FunctionName& known) { return known.name == name; });
+  const auto found = std::ranges::find_if(kFunctions, [&](const FunctionName& known) { return known.name == name; });
   return found == kFunctions.end() ? Function::other : found->function;
 }
 

@@ -66,12 +66,11 @@ class FormFinder {
 
  private:
   [[nodiscard]] bool has(Function function) const {
-    return std::any_of(log_.operations.begin(), log_.operations.end(),
-                       [&](const Recorded& recorded) { return recorded.function == function; });
+    return std::ranges::any_of(log_.operations, [&](const Recorded& recorded) { return recorded.function == function; });
   }
 
   bool is_transactional() {
-    const auto first = std::find_if(log_.operations.begin(), log_.operations.end(), [&](const Recorded& recorded) {
+    const auto first = std::ranges::find_if(log_.operations, [&](const Recorded& recorded) {
       return recorded.function == Function::txn ||
              (!recorded.asked.absent() && (lexer_.restart(recorded.asked.of(text_)), lexer_.next() != Token::nil));
     });
@@ -178,8 +177,8 @@ class FormFinder {
 
   /// Whether the first read answers more than two plain values, where others add. That is a set's elements, and no [KEY VALUE].
   bool reads_elements_without_key() {
-    const auto read = std::find_if(log_.operations.begin(), log_.operations.end(),
-                                   [](const Recorded& r) { return r.function == Function::read && r.outcome == Outcome::ok; });
+    const auto read =
+        std::ranges::find_if(log_.operations, [](const Recorded& r) { return r.function == Function::read && r.outcome == Outcome::ok; });
     return read != log_.operations.end() && seek_value(lexer_, read->answered, text_, true) && lexer_.depth() == 1 &&
            lexer_.token() != Token::open && lexer_.skip() && lexer_.next() != Token::close && has(Function::add);
   }
@@ -233,8 +232,7 @@ class FormFinder {
 
   /// The first read says it.
   bool is_versioned(bool tuples) {
-    const auto read =
-        std::find_if(log_.operations.begin(), log_.operations.end(), [](const Recorded& r) { return r.function == Function::read; });
+    const auto read = std::ranges::find_if(log_.operations, [](const Recorded& r) { return r.function == Function::read; });
     return read != log_.operations.end() && read->called && seek_value(lexer_, read->asked, text_, tuples) && is_vector(lexer_) &&
            lexer_.next() == Token::nil && lexer_.next() == Token::nil && lexer_.next() == Token::close;
   }

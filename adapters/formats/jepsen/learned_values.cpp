@@ -63,7 +63,7 @@ void settle_versions(std::vector<Operation>& rows, HistoryBuilder& builder) {
     else if (row.kind == Kind::cas)
       see(row.key, row.expected);
   }
-  std::stable_sort(lost.begin(), lost.end(), [](const Operation* a, const Operation* b) { return a->call < b->call; });
+  std::ranges::stable_sort(lost, [](const Operation* a, const Operation* b) { return a->call < b->call; });
   for (Operation* const row : lost) {
     const Value value = builder.value_at(row->value);
     const Value::Array* const parts = value.as_array();
@@ -93,8 +93,8 @@ std::size_t settle_open_writes(std::vector<Operation>& rows, HistoryBuilder& bui
       known.emplace(row.key, row.value);
   }
   const ValueId initial = builder.value(builder.header().initial);
-  std::stable_sort(reads.begin(), reads.end(), [](const Operation* a, const Operation* b) { return a->response < b->response; });
-  std::stable_sort(open.begin(), open.end(), [](const Operation* a, const Operation* b) { return a->call < b->call; });
+  std::ranges::stable_sort(reads, [](const Operation* a, const Operation* b) { return a->response < b->response; });
+  std::ranges::stable_sort(open, [](const Operation* a, const Operation* b) { return a->call < b->call; });
   std::map<KeyId, std::vector<const Operation*>> found;
   for (const Operation* const read : reads) {
     if (read->value != initial && known.emplace(read->key, read->value).second) found[read->key].push_back(read);

@@ -321,7 +321,7 @@ Result<Log, std::vector<InputError>> LogBuilder::finish() && {
   if (!full()) settle_mixtures();
   if (!errors_.empty()) {
     // A fault comes last; what it says is nearer to the beginning of the trouble than what follows from it.
-    std::stable_sort(errors_.begin(), errors_.end(), [](const InputError& a, const InputError& b) { return a.line < b.line; });
+    std::ranges::stable_sort(errors_, [](const InputError& a, const InputError& b) { return a.line < b.line; });
     return refused(std::move(errors_), errors_max_);
   }
   take_out_who_is_no_client();

@@ -73,7 +73,7 @@ bool is_remark(std::string_view name) {
       "clock",  "clock-offsets", "debug",   "link",  "links", "op-index", "sub-index", "sub-via",
       "via",    "latency",       "thread",  "ts",    "node",  "nodes",    "exception", "exception-class",
       "txn-id", "rpcs",          "msg-ids", "polls", "stats", "messages", "comment"};
-  return std::find(kRemarks.begin(), kRemarks.end(), name) != kRemarks.end();
+  return std::ranges::contains(kRemarks, name);
 }
 
 class MapReader {
@@ -225,7 +225,7 @@ bool MapReader::once(Field field, std::size_t begin) {
     return first;
   }
   const std::string_view name = text_.substr(begin, lexer_.end() - begin);
-  if (std::find(other_fields_.begin(), other_fields_.end(), name) != other_fields_.end()) return false;
+  if (std::ranges::contains(other_fields_, name)) return false;
   if (other_fields_.size() < kFieldsMax) other_fields_.push_back(name);
   return true;
 }
@@ -254,9 +254,7 @@ MapReader::Place MapReader::place_here() {
 }
 
 void MapReader::note_unknown(std::string_view name) {
-  if (name.empty() || unknown_.size() == kUnknownMax || is_remark(name) ||
-      std::find(unknown_.begin(), unknown_.end(), name) != unknown_.end())
-    return;
+  if (name.empty() || unknown_.size() == kUnknownMax || is_remark(name) || std::ranges::contains(unknown_, name)) return;
   if (unknown_.empty()) unknown_line_ = event_.line;
   unknown_.emplace_back(name);
   if (options_.object || !names::hints_at_condition(name)) return;
@@ -332,7 +330,7 @@ bool MapReader::read_event() {
       return false;
     }
     const Token value = lexer_.next();
-    const bool unknown = place.field == Field::other && std::find(unknown_.begin(), unknown_.end(), name) != unknown_.end();
+    const bool unknown = place.field == Field::other && std::ranges::contains(unknown_, name);
     if (unknown && value == Token::boolean && !lexer_.truth()) denial_ = name;
     if (value == Token::fault || !read_field(counts(place, name) ? place.field : Field::other)) return fault();
   }
@@ -348,7 +346,7 @@ bool MapReader::read_event() {
   for (const Member& member : members_) {
     if (member.weight == kMeant) words_.note_meaning(names::name_of(*words_.field(member.name)), member.name);
   }
-  if (!event_.type && std::find(other_fields_.begin(), other_fields_.end(), field_text("valid?")) != other_fields_.end())
+  if (!event_.type && std::ranges::contains(other_fields_, field_text("valid?")))
     error("found a checker's results (the field " + field_text("valid?") +
           "); expected a history, which Jepsen stores as history.edn in the same directory");
   if (!version_.absent()) versions_.emplace_back(log_.positions() + 1, version_);
@@ -363,9 +361,7 @@ bool MapReader::read_event() {
 bool MapReader::is_remark_of_logger() const {
   constexpr std::uint32_t kOfEvents = 1u << static_cast<unsigned>(Field::type) | 1u << static_cast<unsigned>(Field::f) |
                                       1u << static_cast<unsigned>(Field::process) | 1u << static_cast<unsigned>(Field::value);
-  const auto says = [&](std::string_view name) {
-    return std::find(other_fields_.begin(), other_fields_.end(), name) != other_fields_.end();
-  };
+  const auto says = [&](std::string_view name) { return std::ranges::contains(other_fields_, name); };
   return lexer_.syntax() == Syntax::json && (known_fields_ & kOfEvents) == 0 && (says("\"msg\"") || says("\"message\""));
 }
 
@@ -556,7 +552,7 @@ std::string MapReader::about_unknown() const {
 }
 
 std::string MapReader::about_versions() const {
-  const auto hinted = std::find_if(unknown_.begin(), unknown_.end(), names::hints_at_version);
+  const auto hinted = std::ranges::find_if(unknown_, names::hints_at_version);
   if (!options_.version_order || !versions_.empty() || hinted == unknown_.end()) return {};
   return ". If " + shown(field_text(*hinted)) + " contains versions: " + table::command(options_, {{"version", *hinted}});
 }

@@ -7,6 +7,7 @@
 #include "adapters/formats/jepsen/times.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <utility>
@@ -60,10 +61,10 @@ void sort_by_time(std::vector<Moment>& moments) {
   }
   if (late.empty()) return;
   moments.resize(kept);
-  std::stable_sort(late.begin(), late.end());
+  std::ranges::stable_sort(late, std::less());
   std::vector<Moment> all;
   all.reserve(kept + late.size());
-  std::merge(moments.begin(), moments.end(), late.begin(), late.end(), std::back_inserter(all));
+  std::ranges::merge(moments, late, std::back_inserter(all), std::less());
   moments = std::move(all);
 }
 

@@ -79,7 +79,7 @@ std::optional<names::Field> Words::field(std::string_view word) {
 
 void Words::note_meaning(std::string_view clio, std::string_view word) const {
   const auto same = [&](const auto& known) { return known.second == word && (known.first.empty() || known.first == clio); };
-  if (clio != word && meanings_.size() < kKeptMax && !word.contains('\n') && std::none_of(meanings_.begin(), meanings_.end(), same))
+  if (clio != word && meanings_.size() < kKeptMax && !word.contains('\n') && std::ranges::none_of(meanings_, same))
     meanings_.emplace_back(clio, word);
 }
 
@@ -100,7 +100,7 @@ bool Words::skips(std::string_view name, const Event& event) {
   const std::vector<std::string>& ignored = names_.columns_of(names::Field::ignore);
   if (ignored.empty() || name.empty()) return false;
   const std::string word(name.front() == '"' ? name.substr(1, name.size() - 2) : name.substr(name.front() == ':' ? 1 : 0));
-  if (std::find(ignored.begin(), ignored.end(), word) == ignored.end()) return false;
+  if (!std::ranges::contains(ignored, word)) return false;
   const bool known = has_object_ ? names_.call(word).has_value() : event.function != Function::other && event.function != Function::call;
   if (known || event.who.contains("nemesis")) return false;
   Skipped& skipped = skipped_[word];
@@ -121,11 +121,10 @@ std::string Words::without_effect() const {
     const auto field = static_cast<names::Field>(i);
     const std::vector<std::string>& columns = names_.columns_of(field);
     const auto seen = [&](const std::string& column) {
-      return std::any_of(fields_.begin(), fields_.end(), [&](const auto& known) {
-        return known.first == column || names::plain_word(known.first) == names::plain_word(column);
-      });
+      return std::ranges::any_of(
+          fields_, [&](const auto& known) { return known.first == column || names::plain_word(known.first) == names::plain_word(column); });
     };
-    if (field == names::Field::ignore || columns.empty() || std::any_of(columns.begin(), columns.end(), seen)) continue;
+    if (field == names::Field::ignore || columns.empty() || std::ranges::any_of(columns, seen)) continue;
     return "found no field " + table::shown(columns.front()) + ", although --columns says that this field contains the " +
            std::string(names::name_of(field));
   }

@@ -37,7 +37,7 @@ std::string balances_text(const Balances& balances, bool overdraft = false) {
 }
 
 bool is_overdrawn(const Balances& balances) {
-  return std::any_of(balances.begin(), balances.end(), [](const auto& account) { return account.second < 0; });
+  return std::ranges::any_of(balances, [](const auto& account) { return account.second < 0; });
 }
 
 /// The sum of all balances, modulo 2^64.
@@ -74,7 +74,7 @@ class BankHistory {
     derive();
     const std::string ask = "found a history of bank accounts, but ";
     if (candidates_.size() != 1 || (shown_by_ == nullptr && !is_usual_setup(*candidates_.begin()))) {
-      const auto usual = std::find_if(candidates_.begin(), candidates_.end(), is_usual_setup);
+      const auto usual = std::ranges::find_if(candidates_, is_usual_setup);
       const Balances example = usual != candidates_.end() ? *usual
                                : !candidates_.empty()     ? *candidates_.begin()
                                                           : Balances{{"0", 10}, {"1", 10}};
@@ -165,7 +165,7 @@ class BankHistory {
     for (std::size_t i = 0; i < tried; ++i) {
       const auto is_later = [&](const Recorded* transfer) { return certainly_precedes(*reads_[i], *transfer); };
       const std::optional<Balances> balances = balances_of(*reads_[i]);
-      if (!balances || !std::all_of(transfers_.begin(), transfers_.end(), is_later)) continue;
+      if (!balances || !std::ranges::all_of(transfers_, is_later)) continue;
       shown_by_ = reads_[i];
       candidates_ = {*balances};
       return;
@@ -189,9 +189,9 @@ class BankHistory {
 
 /// The first operation that shows a bank: a transfer, or a read of a map in a file without writes.
 const Recorded* first_sign_of_bank(const Log& log, std::string_view text) {
-  const bool writes = std::any_of(log.operations.begin(), log.operations.end(),
-                                  [](const Recorded& r) { return r.function == Function::write || r.function == Function::cas; });
-  const auto found = std::find_if(log.operations.begin(), log.operations.end(), [&](const Recorded& r) {
+  const bool writes =
+      std::ranges::any_of(log.operations, [](const Recorded& r) { return r.function == Function::write || r.function == Function::cas; });
+  const auto found = std::ranges::find_if(log.operations, [&](const Recorded& r) {
     return r.function == Function::transfer ||
            (!writes && r.function == Function::read && r.outcome == Outcome::ok && r.answered.of(text).starts_with('{'));
   });
@@ -199,7 +199,7 @@ const Recorded* first_sign_of_bank(const Log& log, std::string_view text) {
 }
 
 bool only_generates(const Log& log, std::string_view text) {
-  return !log.operations.empty() && std::all_of(log.operations.begin(), log.operations.end(), [&](const Recorded& r) {
+  return !log.operations.empty() && std::ranges::all_of(log.operations, [&](const Recorded& r) {
     return r.function == Function::other && (r.name.of(text) == ":generate" || r.name.of(text) == "\"generate\"");
   });
 }

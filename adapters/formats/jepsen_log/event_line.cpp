@@ -76,7 +76,7 @@ bool may_be_loggers(std::string_view before) {
   if (before.empty() || std::string_view(":-|]").contains(before.back())) return true;
   const std::string_view name = before.substr(before.find_last_of(kBlanks) + 1);
   return name.contains('.') &&
-         std::all_of(name.begin(), name.end(), [](char c) { return is_letter(c) || c == '.' || c == '-' || c == '_' || c == '$'; });
+         std::ranges::all_of(name, [](char c) { return is_letter(c) || c == '.' || c == '-' || c == '_' || c == '$'; });
 }
 
 std::optional<EventLine> event_at(std::string_view line, std::size_t type_begin, std::size_t type_end) {

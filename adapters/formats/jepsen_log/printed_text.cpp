@@ -26,7 +26,7 @@ bool begins_entry(std::string_view line) {
   constexpr std::array<std::string_view, 6> kLevels{"INFO", "WARN", "ERROR", "DEBUG", "TRACE", "FATAL"};
   const std::string_view word = line.substr(0, line.find_first_of(" \t"));
   const bool date = word.size() >= 10 && word[4] == '-' && word[7] == '-' && word.find_first_not_of("0123456789") == 4;
-  return date || std::find(kLevels.begin(), kLevels.end(), word) != kLevels.end();
+  return date || std::ranges::contains(kLevels, word);
 }
 
 /// The width at which lines were broken; 0 where they were not.
@@ -96,11 +96,11 @@ std::optional<std::string> messages_of(std::string_view text) {
     if (lexer.next() != edn::Token::open || lexer.bracket() != '{') return std::nullopt;
     std::string message;
     while (lexer.next() == edn::Token::string) {
-      const bool called_so = std::find(kMessages.begin(), kMessages.end(), lexer.text()) != kMessages.end();
+      const bool called_so = std::ranges::contains(kMessages, lexer.text());
       if (lexer.next() == edn::Token::string && called_so) message = lexer.text();
       if (!lexer.skip()) break;
     }
-    std::replace(message.begin(), message.end(), '\n', ' ');
+    std::ranges::replace(message, '\n', ' ');
     if (!event_line(message) && almost_an_event(message).empty()) message.clear();  // what else was logged is nothing to complain of
     some |= !message.empty();
     messages += message;

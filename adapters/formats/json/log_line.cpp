@@ -100,11 +100,11 @@ LogWords log_words(std::string_view before) {
     at += word.size();
     const std::string_view name = level_in_word(word);
     const bool is_letter_in_text = name.size() == 1 && word.size() == 1 && !words.message.empty();  // "client E"
-    const bool may_be_level = !has_level && !is_letter_in_text && std::none_of(name.begin(), name.end(), is_digit);
+    const bool may_be_level = !has_level && !is_letter_in_text && std::ranges::none_of(name, is_digit);
     if (const std::optional<names::Level> level = may_be_level ? names::level_of(name) : std::nullopt) {
       has_level = true;
       if (level != names::Level::harmless) words.level = name;
-    } else if (word != "-" && std::none_of(word.begin(), word.end(), is_digit)) {
+    } else if (word != "-" && std::ranges::none_of(word, is_digit)) {
       words.message += (words.message.empty() ? "" : " ") + std::string(word);
     }
   }
@@ -143,7 +143,7 @@ std::string json_of_python(std::string_view text) {
       std::size_t end = at;
       while (end < text.size() && begins_identifier(text[end])) ++end;
       const std::string_view word = text.substr(at, end - at);
-      const auto known = std::find_if(kWords.begin(), kWords.end(), [&](const auto& pair) { return pair.first == word; });
+      const auto known = std::ranges::find_if(kWords, [&](const auto& pair) { return pair.first == word; });
       json += known == kWords.end() ? word : known->second;
       at = end - 1;
     } else {

@@ -132,7 +132,7 @@ class JsonSource : public table::Source {
   /// The column of a member; most objects have theirs in one order.
   std::optional<std::size_t> column_of(std::string_view name, std::size_t expected) {
     if (expected < names_.size() && names_[expected] == name) return expected;
-    const auto found = std::find(names_.begin(), names_.end(), name);
+    const auto found = std::ranges::find(names_, name);
     if (found != names_.end()) return static_cast<std::size_t>(found - names_.begin());
     if (names_.size() == kColumnsMax) return std::nullopt;
     names_.emplace_back(name);
@@ -464,9 +464,8 @@ HistoryOrErrors read_json(std::string_view text, const ReadOptions& options) {
   if (printed) text = printed->json;
   JsonSource source(text, options);
   std::vector<Cell> first;
-  if (source.next(first) && first.size() > 1 && std::all_of(first.begin(), first.end(), [](const Cell& cell) {
-        return cell.type == Cell::Type::json && cell.text.starts_with('{');
-      })) {
+  if (source.next(first) && first.size() > 1 &&
+      std::ranges::all_of(first, [](const Cell& cell) { return cell.type == Cell::Type::json && cell.text.starts_with('{'); })) {
     return Unexpected(std::vector<InputError>{
         {source.line(),
          "found one object with a field for each column; expected an object for each row (pandas: to_json(orient='records'))"}});

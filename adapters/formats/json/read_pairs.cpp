@@ -88,10 +88,10 @@ class PairsSource : public table::Source {
     return field;
   }
   [[nodiscard]] static bool is_among(std::optional<names::Field> field, std::initializer_list<names::Field> fields) {
-    return field && std::find(fields.begin(), fields.end(), *field) != fields.end();
+    return field && std::ranges::contains(fields, *field);
   }
   [[nodiscard]] bool has_any(std::initializer_list<names::Field> fields) {
-    return std::any_of(pairs_.begin(), pairs_.end(), [&](const LogPair& pair) { return is_among(field_of(pair.name), fields); });
+    return std::ranges::any_of(pairs_, [&](const LogPair& pair) { return is_among(field_of(pair.name), fields); });
   }
   [[nodiscard]] bool is_data(std::string_view name) {
     using names::Field;
@@ -122,7 +122,7 @@ class PairsSource : public table::Source {
     const bool operation = has_any({names::Field::op, names::Field::type, names::Field::key, names::Field::value, names::Field::result});
     // Commas stand between the pairs if one follows a word that cannot end with it.
     const auto ends_with_comma = [](const LogPair& pair) { return pair.value.ends_with(',') || pair.value.ends_with(';'); };
-    commas_ = std::any_of(pairs_.begin(), pairs_.end(), [&](const LogPair& pair) {
+    commas_ = std::ranges::any_of(pairs_, [&](const LogPair& pair) {
       return ends_with_comma(pair) && (!is_data(pair.name) || field_of(pair.name) == names::Field::process);
     });
     for (const LogPair& pair : pairs_) {
@@ -139,7 +139,7 @@ class PairsSource : public table::Source {
   }
 
   std::string put(std::string_view name, const table::Cell& cell, std::vector<table::Cell>& cells) {
-    const auto column = static_cast<std::size_t>(std::find(names_.begin(), names_.end(), name) - names_.begin());
+    const auto column = static_cast<std::size_t>(std::ranges::find(names_, name) - names_.begin());
     if (column == kNamesMax)
       return "found more than " + std::to_string(kNamesMax) + " different names; expected operations to share the same names";
     if (column == names_.size()) names_.emplace_back(name);

@@ -80,7 +80,7 @@ std::vector<Value> infer_initial(Diagram& diagram, Header& header) {
     if (!use->second.spelling) use->second.spelling = seen->value;
     // A null that is written, or that a cas expects, needs no explanation.
     if (seen->value.is_null() && (operation.kind == Kind::cas || use->second.put.contains(Value()))) return;
-    if (std::find(spellings.begin(), spellings.end(), seen->value) == spellings.end()) spellings.push_back(seen->value);
+    if (!std::ranges::contains(spellings, seen->value)) spellings.push_back(seen->value);
   });
   if (spellings.empty()) return spellings;
   const auto initial_for = [&](const KeyUse& use) {
@@ -141,7 +141,7 @@ bool needs_initial_header(const History& history) {
     if (expected == Value(0)) zero_read.insert(history.key(op));
   }
   std::erase_if(zero_read, [&](KeyId key) { return history.header().initial_of.contains(initial_key(history.key_name(key))); });
-  return !std::includes(zero_written.begin(), zero_written.end(), zero_read.begin(), zero_read.end());
+  return !std::ranges::includes(zero_written, zero_read);
 }
 
 }  // namespace clio::lecture

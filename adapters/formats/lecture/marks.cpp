@@ -25,9 +25,7 @@ std::optional<std::string_view> take_latex_command(Cursor& cursor) {
   while (is_ascii_letter(end.peek())) end.advance();
   if (end.byte() == begin.byte() && !end.at_end()) end.advance();
   const std::string_view name = text_between(begin, end);
-  const auto among = [&](std::initializer_list<std::string_view> names) {
-    return std::find(names.begin(), names.end(), name) != names.end();
-  };
+  const auto among = [&](std::initializer_list<std::string_view> names) { return std::ranges::contains(names, name); };
   std::string_view printed;
   if (among({"bot", "perp"})) {
     printed = "⊥";
@@ -80,7 +78,7 @@ bool has_latex_outside_strings(std::string_view line) {
 
 BareLine::BareLine(std::string_view line) : line_(line) {
   const auto is_special = [](char c) { return static_cast<unsigned char>(c) >= 0x80 || std::string_view("\t\\${*`<&").contains(c); };
-  if (std::none_of(line.begin(), line.end(), is_special)) return;
+  if (std::ranges::none_of(line, is_special)) return;
   latex_ = has_latex_outside_strings(line);
   Cursor cursor(line);
   std::size_t tab_shift = 0;
@@ -119,7 +117,7 @@ bool take_word(Cursor& cursor, std::initializer_list<std::string_view> words) {
   Cursor end = cursor;
   while (is_ascii_letter(end.peek()) || end.at_digit()) end.advance();
   const std::string_view found = text_between(cursor, end);
-  if (std::none_of(words.begin(), words.end(), [&](std::string_view word) { return equal_but_for_case(word, found); })) return false;
+  if (std::ranges::none_of(words, [&](std::string_view word) { return equal_but_for_case(word, found); })) return false;
   cursor = end;
   return true;
 }

@@ -160,7 +160,7 @@ class RowReader {
     }
     if (named < 2) return false;
     // A process with words that are no processes is a row of operations in an unknown spelling.
-    const auto first = std::find_if(heads.begin(), heads.end(), [](const Value& head) { return !head.is_null(); });
+    const auto first = std::ranges::find_if(heads, [](const Value& head) { return !head.is_null(); });
     if (names_a_process(*first) && std::none_of(first + 1, heads.end(), names_a_process)) return false;
     diagram_.heads = std::move(heads);
     return true;

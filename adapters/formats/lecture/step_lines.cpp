@@ -33,7 +33,7 @@ std::string step_error(std::string_view found, const std::string& expected) {
 std::string unquoted(const Value& value) { return value.as_string() != nullptr ? *value.as_string() : value.to_json(); }
 
 bool is_one_of(std::string_view text, std::initializer_list<std::string_view> phrases) {
-  return std::any_of(phrases.begin(), phrases.end(), [&](std::string_view phrase) { return equal_but_for_case(text, phrase); });
+  return std::ranges::any_of(phrases, [&](std::string_view phrase) { return equal_but_for_case(text, phrase); });
 }
 
 bool says_unknown(std::string_view text) { return is_one_of(text, {"timeout", "timed out", "times out", "no answer", "unknown", "?"}); }
@@ -211,12 +211,11 @@ bool assign_step_arguments(std::vector<SpelledValue> arguments, SpelledOperation
 
 /// The first object that has all the operations.
 Object object_of_steps(const std::vector<Entry>& entries) {
-  const bool arrays =
-      std::any_of(entries.begin(), entries.end(), [](const Entry& e) { return e.operations.front().value.value.as_array(); });
+  const bool arrays = std::ranges::any_of(entries, [](const Entry& e) { return e.operations.front().value.value.as_array(); });
   for (const Object object : {Object::register_, Object::queue, Object::stack, Object::mutex, arrays ? Object::list : Object::text,
                               arrays ? Object::set : Object::counter, Object::set}) {
     const auto fits = [&](const Entry& entry) { return letter_of(object, entry.operations.front().kind).has_value(); };
-    if (std::all_of(entries.begin(), entries.end(), fits)) return object;
+    if (std::ranges::all_of(entries, fits)) return object;
   }
   return Object::register_;
 }
@@ -274,12 +273,12 @@ DottedNames dotted_names(const std::vector<Entry>& entries, const Header& header
     const std::string text = unquoted(name);
     return (text.front() >= 'A' && text.front() <= 'Z') || (is_digit(text.back()) && !text.starts_with("reg"));
   };
-  const bool are_usual = std::all_of(names.begin(), names.end(), is_usual);
-  const bool may_be_clients = !are_usual && std::all_of(names.begin(), names.end(), may_be_a_client);
-  const bool are_words = std::all_of(names.begin(), names.end(), [](const Value& name) { return unquoted(name).size() > 2; });
+  const bool are_usual = std::ranges::all_of(names, is_usual);
+  const bool may_be_clients = !are_usual && std::ranges::all_of(names, may_be_a_client);
+  const bool are_words = std::ranges::all_of(names, [](const Value& name) { return unquoted(name).size() > 2; });
   if (reads_others || (may_be_clients && are_words)) return {.are_objects = false, .is_clear = may_be_clients};
   if (are_usual) return {.are_objects = true, .is_clear = true};
-  return {.are_objects = exclusive && readers == names && std::none_of(names.begin(), names.end(), may_be_a_client), .is_clear = false};
+  return {.are_objects = exclusive && readers == names && std::ranges::none_of(names, may_be_a_client), .is_clear = false};
 }
 
 /// Tells the values that were written from words such as "ErrNoKey".
@@ -301,7 +300,7 @@ class WrittenInSteps {
     const bool similar = looks_.contains(look_of(text));
     if (similar && text.find_first_not_of("-.0123456789") == std::string::npos)
       return step_error(result.value.to_json(), "the same spelling of this number in every step: always with quotes, or always without");
-    const bool joined = object == Object::text && std::all_of(text.begin(), text.end(), [&](char c) { return letters_.contains(c); });
+    const bool joined = object == Object::text && std::ranges::all_of(text, [&](char c) { return letters_.contains(c); });
     if (!result.bare || similar || (joined && !names::hints_at_error(text))) return {};
     return step_error(text,
                       R"(a value that some step writes, a quoted string, "-> nil" if nothing was found, )" + std::string(kStepOutcomes));
@@ -369,7 +368,7 @@ std::string StepLines::add(std::string_view line, std::size_t number) {
 void StepLines::settle_dotted_names() {
   std::vector<Entry>& entries = diagram_.entries;
   const auto differs = [&](const Entry& entry) { return entry.process != entries.front().process; };
-  const auto other = std::find_if(entries.begin(), entries.end(), differs);
+  const auto other = std::ranges::find_if(entries, differs);
   if (other == entries.end()) return;
   const std::string first = shortened(unquoted(entries.front().process), kStepQuotedMax);
   const std::string names = first + " and " + shortened(unquoted(other->process), kStepQuotedMax) + " were read as ";

@@ -38,8 +38,8 @@ bool is_staggered(const std::vector<Entry>& entries, bool by_tabs) {
 bool is_schedule(const std::vector<Entry>& entries) {
   if (any_neighbours(entries, [](const Entry& a, const Entry& b) { return a.process != b.process; })) return true;
   std::map<Value, std::size_t> lines;
-  return std::any_of(entries.begin(), entries.end(),
-                     [&](const Entry& entry) { return lines.emplace(entry.process, entry.line).first->second != entry.line; });
+  return std::ranges::any_of(entries,
+                             [&](const Entry& entry) { return lines.emplace(entry.process, entry.line).first->second != entry.line; });
 }
 
 /// Entries with the same step are concurrent. Steps count from 1.
@@ -57,8 +57,8 @@ bool has_padded_bars(const Diagram& diagram) {
   const OperationPlace::Columns first = diagram.entries.front().bar;
   const auto is_padded = [](const Entry& entry) { return entry.cell > 0 && entry.bar.end != 0; };
   const auto is_like_first = [&](const Entry& entry) { return entry.bar.begin == first.begin && entry.bar.end == first.end; };
-  const bool is_frame = diagram.time_lines.empty() && std::all_of(diagram.entries.begin(), diagram.entries.end(), is_like_first);
-  return !is_frame && std::any_of(diagram.entries.begin(), diagram.entries.end(), is_padded);
+  const bool is_frame = diagram.time_lines.empty() && std::ranges::all_of(diagram.entries, is_like_first);
+  return !is_frame && std::ranges::any_of(diagram.entries, is_padded);
 }
 
 Timing by_bars(std::vector<Entry>& entries) {

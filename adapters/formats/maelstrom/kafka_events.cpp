@@ -64,8 +64,7 @@ class KafkaReader {
   /// A further member of the completion or the invocation, or null.
   Value further(const Recorded& recorded, std::string_view name) {
     for (const std::uint32_t position : {recorded.returned_at, recorded.called_at}) {
-      auto member = std::partition_point(log_.members.begin(), log_.members.end(),
-                                         [&](const FurtherMember& other) { return other.position < position; });
+      auto member = std::ranges::partition_point(log_.members, [&](const FurtherMember& other) { return other.position < position; });
       for (; member != log_.members.end() && member->position == position; ++member) {
         if (member->name == name) return form(member->value);
       }
@@ -92,7 +91,7 @@ class KafkaReader {
       const Value value = form(assign->asked);
       if (value.as_array() == nullptr) continue;
       const std::set<Value> assigned(value.as_array()->begin(), value.as_array()->end());
-      if (std::includes(assigned.begin(), assigned.end(), keys.begin(), keys.end())) final_assigns_.insert(assign);
+      if (std::ranges::includes(assigned, keys)) final_assigns_.insert(assign);
     }
   }
 

@@ -47,7 +47,7 @@ void CallLineReader::operation(const Json& json, const Json& line, HistoryBuilde
   request.reserve(json.members.size());
   for (const auto& [member, value] : json.members) {
     const std::optional<Field> field = field_named(member);
-    if (std::find(hidden_.begin(), hidden_.end(), member) != hidden_.end()) {
+    if (std::ranges::contains(hidden_, member)) {
       errors.push_back(
           "the script reads op." + member + ", but \"" + member +
           "\" is reserved by the format and is never passed to the script; rename the argument in the script and in the history");

@@ -70,7 +70,7 @@ bool CallLineReader::read_fast(std::string_view text, HistoryBuilder& builder, L
   }
   if (!call.seen.has(Field::op) || !call.seen.has(Field::process) || (call.return_given && !call.seen.has(Field::call))) return false;
   if (const std::string_view other = call.result ? "result" : answer_member(call.operation); other != "result") {
-    const auto found = std::find_if(asked.begin(), asked.end(), [&](const fast_json::Member& member) { return member.first == other; });
+    const auto found = std::ranges::find_if(asked, [&](const fast_json::Member& member) { return member.first == other; });
     if (found != asked.end()) call.result = found->second, asked.erase(found);
   }
   Value request;

@@ -31,7 +31,7 @@ bool lacks_value(const Step& step) { return step.has_key() && !step.value; }
 
 /// Letters, digits and the like. The bytes E2 begin arrows and subscripts.
 bool is_plain_key(std::string_view key) {
-  return std::all_of(key.begin(), key.end(), [](char c) {
+  return std::ranges::all_of(key, [](char c) {
     return continues_identifier(c) || c == '\'' || c == '.' || (static_cast<unsigned char>(c) >= 0x80 && c != '\xE2');
   });
 }
@@ -97,7 +97,7 @@ class ScheduleReader {
       add_note(builder_.header(), {"similar-names", text, text});
     }
     set_initial_values();
-    if (std::any_of(steps_.begin(), steps_.end(), lacks_value) && !refuses_to_fill_in()) fill_in_values();
+    if (std::ranges::any_of(steps_, lacks_value) && !refuses_to_fill_in()) fill_in_values();
     if (!lines_.failed()) add_steps();
     return lines_.finish(std::move(builder_));
   }
@@ -167,7 +167,7 @@ class ScheduleReader {
       };
       if (step.does != Step::Does::read) {
         before.push_back(&step);
-      } else if (read_keys.insert(step.key).second && step.value && std::all_of(before.begin(), before.end(), is_undone)) {
+      } else if (read_keys.insert(step.key).second && step.value && std::ranges::all_of(before, is_undone)) {
         header.initial_of.emplace(step.key, *step.value);
       }
     }
@@ -180,7 +180,7 @@ class ScheduleReader {
   /// Without values, nothing else would show that a step was misread. True if there is an error.
   bool refuses_to_fill_in() {
     const bool reads_have_values =
-        std::any_of(steps_.begin(), steps_.end(), [](const Step& step) { return step.does == Step::Does::read && step.value; });
+        std::ranges::any_of(steps_, [](const Step& step) { return step.does == Step::Does::read && step.value; });
     std::set<std::string_view> keys;
     for (const Step& step : steps_) keys.insert(step.key);
     for (const Step& step : steps_) {
@@ -226,7 +226,7 @@ class ScheduleReader {
   }
 
   void add_steps() {
-    const bool has_commits = std::any_of(steps_.begin(), steps_.end(), [](const Step& step) { return step.does == Step::Does::commit; });
+    const bool has_commits = std::ranges::any_of(steps_, [](const Step& step) { return step.does == Step::Does::commit; });
     table::Statements statements;
     std::map<std::uint64_t, std::size_t> numbers;    // of the transactions, in the order of their beginnings
     std::vector<std::vector<std::uint32_t>> places;  // by that number: of its reads and writes
@@ -260,7 +260,7 @@ class ScheduleReader {
   }
 
   void note_missing_ends(bool has_commits) {
-    const auto open = std::find_if(steps_.begin(), steps_.end(), [&](const Step& step) { return !ended_.contains(step.transaction); });
+    const auto open = std::ranges::find_if(steps_, [&](const Step& step) { return !ended_.contains(step.transaction); });
     if (open == steps_.end()) return;
     const std::string which =
         transaction_name(*open) + (last_steps_.size() - ended_.size() == 1 ? " never commits" : " and others never commit");

@@ -35,7 +35,7 @@ constexpr std::array<std::pair<std::string_view, Does>, 14> kStepWords{{{"r", Do
 /// The word may run into the T of its transaction, as in RT1(x).
 std::optional<Does> take_step_word(LineCursor& cursor) {
   const std::string_view rest = cursor.rest();
-  const auto end = std::find_if(rest.begin(), rest.end(), [](unsigned char letter) { return std::isalpha(letter) == 0; });
+  const auto end = std::ranges::find_if(rest, [](unsigned char letter) { return std::isalpha(letter) == 0; });
   const std::string word = names::plain_word(rest.substr(0, static_cast<std::size_t>(end - rest.begin())));
   for (const auto& [spelling, does] : kStepWords) {
     if (word != spelling && word != std::string(spelling) + "t") continue;
@@ -49,7 +49,7 @@ std::optional<std::uint64_t> take_subscript_digits(LineCursor& cursor) {
   constexpr std::array<std::string_view, 10> kDigits{"₀", "₁", "₂", "₃", "₄", "₅", "₆", "₇", "₈", "₉"};
   std::string digits;
   while (true) {
-    const auto digit = std::find_if(kDigits.begin(), kDigits.end(), [&](std::string_view one) { return cursor.take(one); });
+    const auto digit = std::ranges::find_if(kDigits, [&](std::string_view one) { return cursor.take(one); });
     if (digit == kDigits.end()) return LineCursor(digits).natural();
     digits += std::to_string(digit - kDigits.begin());
   }
@@ -97,7 +97,7 @@ std::optional<Value> value_of_word(std::string_view word) {
   if (std::int64_t number = 0; read_number_text(word, number)) return number;
   if (word == "null" || word == "nil" || word == "NIL") return Value();
   const auto is_in_word = [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '_' || letter == '\''; };
-  if (!word.empty() && std::isalpha(static_cast<unsigned char>(word[0])) != 0 && std::all_of(word.begin(), word.end(), is_in_word))
+  if (!word.empty() && std::isalpha(static_cast<unsigned char>(word[0])) != 0 && std::ranges::all_of(word, is_in_word))
     return Value(std::string(word));
   const std::optional<double> fraction = !word.contains('.') ? std::nullopt : decimal_of(word);
   return fraction ? std::optional(Value(*fraction)) : std::nullopt;
@@ -106,7 +106,7 @@ std::optional<Value> value_of_word(std::string_view word) {
 bool has_further_step(LineCursor& cursor) {
   constexpr std::array<std::string_view, 17> kBetween{",", ";", ".", "…",      "->", "→",   "<",   ">",  "⟨",
                                                       "⟩", "{", "}", "\u00a0", "$",  "\\,", "\\;", "\\ "};
-  while (std::any_of(kBetween.begin(), kBetween.end(), [&](std::string_view sign) { return cursor.take(sign); })) continue;
+  while (std::ranges::any_of(kBetween, [&](std::string_view sign) { return cursor.take(sign); })) continue;
   return !cursor.at_end() && cursor.next() != '#';
 }
 

@@ -68,7 +68,7 @@ class Beam {
 
   [[nodiscard]] bool strict() const { return punctuality_ == Punctuality::strict; }
   [[nodiscard]] State cheapest() const {
-    return *std::min_element(states_.begin(), states_.end(), [](const State& a, const State& b) { return a.cost < b.cost; });
+    return *std::ranges::min_element(states_, [](const State& a, const State& b) { return a.cost < b.cost; });
   }
 
   /// Goes back from where the search is stuck. False: nothing is left to try.
@@ -122,7 +122,7 @@ class Beam {
     const std::size_t width = std::min(kNarrowest << (2 * level_), offers.size());
     ranking_.clear();
     for (std::uint32_t i = 0; i < offers.size(); ++i) ranking_.emplace_back(offers[i].state.cost, i);
-    std::sort(ranking_.begin(), ranking_.end());
+    std::ranges::sort(ranking_);
     by_hash_.assign(std::bit_ceil(2 * width + 1), kFree);
     chosen_.clear();
     for (std::size_t place = 0; place < ranking_.size() && chosen_.size() < width; ++place) {
@@ -132,7 +132,7 @@ class Beam {
       if (by_hash_[slot] == kFree) chosen_.push_back(by_hash_[slot] = i);
     }
     crowded_ = crowded_ || chosen_.size() == kNarrowest << (2 * level_);
-    std::sort(chosen_.begin(), chosen_.end());
+    std::ranges::sort(chosen_);
     states_.clear();
     for (const std::uint32_t i : chosen_) states_.push_back(moves_.accept(offers[i]));
     offers.clear();

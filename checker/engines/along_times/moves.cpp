@@ -32,8 +32,7 @@ std::uint64_t bit_for(std::size_t number) { return std::uint64_t{1} << number % 
 
 bool only_grows(const History& history, std::span<const OpId> operations) {
   const auto rises = [&](OpId op) { return history.kind(op) == Kind::read || ValueTable::is_small(history.value(op)); };
-  return history.object() == Object::list ||
-         (history.object() == Object::counter && std::all_of(operations.begin(), operations.end(), rises));
+  return history.object() == Object::list || (history.object() == Object::counter && std::ranges::all_of(operations, rises));
 }
 
 }  // namespace
@@ -67,8 +66,7 @@ Moves::Moves(const BaseRelations& relations, std::span<const KeyId> keys, const 
   }
   trail_ = Trail(std::move(slots));
   for (std::vector<std::uint32_t>* lanes : {&needed_, &spares_}) {
-    std::stable_sort(lanes->begin(), lanes->end(),
-                     [&](std::uint32_t a, std::uint32_t b) { return first_window(a).early < first_window(b).early; });
+    std::ranges::stable_sort(*lanes, [&](std::uint32_t a, std::uint32_t b) { return first_window(a).early < first_window(b).early; });
   }
   for (std::size_t i = 0; i < spares_.size(); ++i) lanes_[spares_[i]].used = bit_for(i);
   mark_observations();
@@ -82,7 +80,7 @@ void Moves::mark_observations() {
   for (std::uint32_t i = 0; i < items_.size(); ++i) {
     if (items_[i].unit.observes) all.push_back(i);
   }
-  std::stable_sort(all.begin(), all.end(), [&](std::uint32_t a, std::uint32_t b) { return items_[a].window.late < items_[b].window.late; });
+  std::ranges::stable_sort(all, [&](std::uint32_t a, std::uint32_t b) { return items_[a].window.late < items_[b].window.late; });
   for (std::size_t i = 0; i < all.size(); ++i) items_[all[i]].waits = bit_for(i);
   for (const Lane& lane : lanes_) {
     for (std::uint32_t i = lane.begin; i < lane.end; ++i) {
@@ -104,8 +102,7 @@ void Moves::begin_layer(std::int32_t layer, std::int32_t level, Punctuality punc
     scope_.lanes.push_back(needed_[scope_.begun++]);
   }
   const std::int32_t around = kUnknownsAround * (1 + level);
-  const auto end =
-      std::partition_point(spares_.begin(), spares_.end(), [&](std::uint32_t lane) { return first_window(lane).early <= layer + around; });
+  const auto end = std::ranges::partition_point(spares_, [&](std::uint32_t lane) { return first_window(lane).early <= layer + around; });
   auto begin = std::partition_point(spares_.begin(), end, [&](std::uint32_t lane) { return first_window(lane).late + around < layer; });
   // A request that timed out may also have waited long, for instance for the end of a partition.
   if (punctuality_ == Punctuality::loose && level > 0) begin -= std::min<std::ptrdiff_t>(begin - spares_.begin(), 2 << level);
@@ -143,7 +140,7 @@ bool Moves::observe(std::uint32_t lane) {
 
 /// The same for all who wait and may notice the update.
 bool Moves::observe_after(const OrderUnits::Unit& update) {
-  return std::all_of(waiting_.begin(), waiting_.end(), [&](std::uint32_t lane) {
+  return std::ranges::all_of(waiting_, [&](std::uint32_t lane) {
     const OrderUnits::Unit& waits = items_[trail_[lane]].unit;
     const bool plain = update.end - update.begin == 1 && waits.end - waits.begin == 1;
     return (plain && units_.key_of[update.begin] != units_.key_of[waits.begin]) || observe(lane);

@@ -66,7 +66,7 @@ bool place_by_versions(const History& history, std::vector<Happening>& all) {
     if (!all[i].optional && history.version(all[i].op)) order.push_back(i);
   }
   const auto rank = [&](std::uint32_t i) { return std::tuple(history.version(all[i].op), all[i].observes, all[i].from, i); };
-  std::sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return rank(a) < rank(b); });
+  std::ranges::sort(order, [&](std::uint32_t a, std::uint32_t b) { return rank(a) < rank(b); });
   std::size_t updates = 0, shared = 0;
   for (std::size_t i = 0; i < order.size(); ++i) {
     if (all[order[i]].observes) continue;
@@ -76,7 +76,7 @@ bool place_by_versions(const History& history, std::vector<Happening>& all) {
   if (updates == 0) return false;
   const bool key_by_key = 4 * shared > updates;
   const auto by_key = [&](std::uint32_t a, std::uint32_t b) { return history.key(all[a].op) < history.key(all[b].op); };
-  if (key_by_key) std::stable_sort(order.begin(), order.end(), by_key);
+  if (key_by_key) std::ranges::stable_sort(order, by_key);
   place(history, order, key_by_key, all);
   return true;
 }
@@ -88,14 +88,14 @@ bool place_by_linearization(const History& history, std::vector<Happening>& all,
   for (std::uint32_t i = 0; i < all.size(); ++i) {
     if (!all[i].observes) places.emplace_back(all[i].op, i);
   }
-  std::sort(places.begin(), places.end());
+  std::ranges::sort(places);
   std::vector<OpId> updates;
   for (const auto& [op, i] : places) updates.push_back(op);
   const Finding finding =
       decide_part(history, updates, [&](const BaseRelations& part) { return attempt_linearizable(part, budget, effort); });
   if (finding.answer != Answer::satisfied) return false;
   std::vector<std::uint32_t> order;
-  for (const OpId op : finding.witness) order.push_back(std::lower_bound(places.begin(), places.end(), std::pair(op, 0u))->second);
+  for (const OpId op : finding.witness) order.push_back(std::ranges::lower_bound(places, std::pair(op, 0u))->second);
   place(history, order, true, all);
   return true;
 }
@@ -105,9 +105,9 @@ std::vector<Window> windows(const std::vector<Happening>& all) {
   for (const Happening& it : all) {
     if (!it.observes && (!it.optional || it.placed)) ticks.emplace_back(std::midpoint(it.from.first, it.to.first), it.from.second);
   }
-  std::sort(ticks.begin(), ticks.end());
+  std::ranges::sort(ticks);
   const auto ticks_before = [&](Moment moment) {
-    return static_cast<std::int32_t>(std::lower_bound(ticks.begin(), ticks.end(), moment) - ticks.begin());
+    return static_cast<std::int32_t>(std::ranges::lower_bound(ticks, moment) - ticks.begin());
   };
   std::vector<Window> windows;
   windows.reserve(all.size());

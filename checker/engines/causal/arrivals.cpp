@@ -27,7 +27,7 @@ class ArrivalOrder {
       passed = passed || arrival == write;
       deferred.push_back(arrival);
       for (auto op = deferred.end() - 1; op != deferred.end(); ++steps) {
-        const auto wanted = std::find_if(wanted_.begin(), wanted_.end(), [&](const Wanted& one) { return one.key == history_.key(*op); });
+        const auto wanted = std::ranges::find_if(wanted_, [&](const Wanted& one) { return one.key == history_.key(*op); });
         const bool matters = wanted != wanted_.end() && (relations_.writes(*op) || is_own_read(*op));
         const bool disturbs = matters && wanted->write != (relations_.writes(*op) ? *op : sources_[index(*op)]);
         if (disturbs || std::any_of(deferred.begin(), op, [&](OpId later) { return depends_on(later, *op); })) {
@@ -76,7 +76,7 @@ std::vector<OpId> reorder_arrivals(const Candidates& candidates, Replication rep
   std::vector<ProcessId> writers;  // only the last write of a session can become the last of all
   for (const OpId op : arrivals) {
     if (history.key(op) != history.key(read) || !relations.writes(op)) continue;
-    if (std::find(writers.begin(), writers.end(), history.process(op)) != writers.end()) continue;
+    if (std::ranges::contains(writers, history.process(op))) continue;
     if (candidates.fits(read, op)) {
       std::vector<OpId> order = ArrivalOrder(relations, replication, sources, read).ending_with(op, arrivals, steps);
       if (!order.empty()) return order;

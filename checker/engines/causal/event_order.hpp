@@ -52,7 +52,7 @@ class EventOrder {
   [[nodiscard]] bool sort() {
     const std::vector<Event> previous = std::exchange(order_, {});
     order_.reserve(previous.size());
-    std::fill(position_.begin(), position_.end(), kUnvisited);
+    std::ranges::fill(position_, kUnvisited);
     next_write_ = writes_begin_;
     return std::all_of(previous.begin(), previous.end(), [&](Event e) { return place_with_predecessors(e); });
   }

@@ -44,7 +44,7 @@ std::vector<std::uint32_t> ranks_in_time(const BaseRelations& relations) {
     }
     order[i] = {time, i};
   }
-  std::sort(order.begin(), order.end());
+  std::ranges::sort(order);
   std::vector<std::uint32_t> ranks(order.size());
   for (std::uint32_t rank = 0; rank < order.size(); ++rank) ranks[order[rank].second] = rank;
   return ranks;
@@ -70,7 +70,7 @@ class LazyStore {
       reservation.set(replicas_.bytes() + undo_.bytes());
       if (budget.spent() || reservation.bytes() > kSpareBytes + kBytesPerOperation * history_.size()) return std::nullopt;
       if (steps_ + replicas_.steps() > spare_steps + kStepsPerOperation * undo_.now()) return std::nullopt;
-      const auto oldest = std::min_element(waiting_.begin(), waiting_.end(), [&](OpId a, OpId b) { return rank(a) < rank(b); });
+      const auto oldest = std::ranges::min_element(waiting_, [&](OpId a, OpId b) { return rank(a) < rank(b); });
       if (oldest != waiting_.end() && (turns_.empty() || rank(*oldest) + kLagMax < undo_.now())) {
         if (++retries_ > history_.size() / 4) return std::nullopt;
         retry_before(*oldest);
@@ -128,7 +128,7 @@ class LazyStore {
   }
   void wake_readers_of(OpId write) {
     const auto waits_on = [&](OpId read) { return history_.key(read) != history_.key(write) || !candidates_.fits(read, write); };
-    const auto woken = std::stable_partition(waiting_.begin(), waiting_.end(), waits_on);
+    const auto woken = std::ranges::stable_partition(waiting_, waits_on).begin();
     std::for_each(woken, waiting_.end(), [&](OpId read) { turns_.emplace(rank(read), read); });
     waiting_.erase(woken, waiting_.end());
   }

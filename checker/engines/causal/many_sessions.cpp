@@ -79,7 +79,7 @@ class PastByRepair {
       const ConflictEdge& edge = repair_.edges()[i];
       queries.push_back({order.position(edge.earlier), i, {&order.position(events_.source(edge.read)), 1}});
     }
-    std::stable_sort(queries.begin(), queries.end(), [](const PastQuery& a, const PastQuery& b) { return a.position < b.position; });
+    std::ranges::stable_sort(queries, [](const PastQuery& a, const PastQuery& b) { return a.position < b.position; });
     const bool answered = PastQueries(order, queries).answer(budget_, [&](std::uint32_t i, Event) { add_conflict(repair_.edges()[i]); });
     ruling_.spent = !answered && ruling_.conflicts.empty();
   }

@@ -99,7 +99,7 @@ class OrderRepair {
         const std::span<const Position> missed = order_.missed_writes(read, source);
         if (missed.empty()) return;
         if (own_write_[read] != kNoEvent && order_.position(own_write_[read]) >= missed.front()) add_edge(own_write_[read], read);
-        const std::span<const Position> candidates(missed.begin(), std::lower_bound(missed.begin(), missed.end(), horizon));
+        const std::span<const Position> candidates(missed.begin(), std::ranges::lower_bound(missed, horizon));
         if (!candidates.empty()) queries.push_back({order_.position(e), read, candidates});
         steps_ += candidates.size();
       });

@@ -98,7 +98,7 @@ class PastQueries {
     for (const Interval& interval : intervals_) {
       if (interval.first != kNever) firsts.push_back(interval.first);
     }
-    std::sort(firsts.begin(), firsts.end());
+    std::ranges::sort(firsts);
     using Owner = std::pair<Position, std::uint32_t>;  // the end of an interval, and its entry
     std::priority_queue<Owner, std::vector<Owner>, std::greater<>> owners;
     for (const Position first : firsts) {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <queue>
+#include <ranges>
 #include <utility>
 
 namespace clio::causal {
@@ -50,7 +51,7 @@ std::span<const OpId> Replicas::writes_for(OpId read) {
   const std::span<const OpId> writes = std::span(logs_[log].writes).first(logs_[log].size);
   if (latest_wins()) {
     const std::uint32_t current = stamp(held_for(read));
-    return {std::partition_point(writes.begin(), writes.end(), [&](OpId write) { return stamp(write) <= current; }), writes.end()};
+    return {std::ranges::partition_point(writes, [&](OpId write) { return stamp(write) <= current; }), writes.end()};
   }
   std::uint32_t& cursor = entry(replica, Table::cursor, log);
   const auto first = std::find_if(writes.begin() + cursor, writes.end(), [&](OpId write) { return wins(replica, write); });
@@ -83,7 +84,7 @@ bool Replicas::reorder_for(OpId read) {
   const std::vector<OpId> order = reorder_arrivals(candidates_, replication_, sources_, read, arrivals, steps_);
   if (order.empty()) return false;
   undo_.set(recent.count, recent.count - order.size());
-  std::for_each(order.rbegin(), order.rend(), [&](OpId op) { apply(history_.process(read), op); });
+  std::ranges::for_each(std::views::reverse(order), [&](OpId op) { apply(history_.process(read), op); });
   return true;
 }
 
@@ -106,7 +107,7 @@ void Replicas::deliver(ProcessId replica, OpId source) {
     need(predecessor(op));
     if (replication_ != Replication::fifo) need(sources_[index(op)]);
   }
-  std::for_each(arriving.rbegin(), arriving.rend(), [&](OpId op) { apply(replica, op); });
+  std::ranges::for_each(std::views::reverse(arriving), [&](OpId op) { apply(replica, op); });
 }
 
 OpId Replicas::predecessor(OpId op) {

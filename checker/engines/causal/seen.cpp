@@ -54,7 +54,7 @@ void Seen::enter(Event e, std::uint32_t depth) {
 Seen::Lane& Seen::open(std::uint32_t lane, Event begin, Event end) {
   if (lanes_[lane].from == kNothing) {
     const std::span<const Position> positions(&order_->position(0) + begin, end - begin);
-    const auto below = std::lower_bound(positions.begin(), positions.end(), floor_) - positions.begin();
+    const auto below = std::ranges::lower_bound(positions, floor_) - positions.begin();
     lanes_[lane].from = lanes_[lane].to = begin + static_cast<Event>(below);
     opened_.push_back(lane);
   }
@@ -62,7 +62,7 @@ Seen::Lane& Seen::open(std::uint32_t lane, Event begin, Event end) {
 }
 
 void Seen::number_lanes(Events& window) {
-  std::sort(opened_.begin(), opened_.end());  // sessions come before side events
+  std::ranges::sort(opened_);  // sessions come before side events
   Event size = 0, first_side = 0;
   for (const std::uint32_t number : opened_) {
     Lane& lane = lanes_[number];
@@ -84,7 +84,7 @@ void Seen::number_lanes(Events& window) {
   window.source_.resize(size);
   window.session_.resize(size);
   window.arrival_.resize(size);
-  std::iota(window.arrival_.begin(), window.arrival_.end(), Event{0});
+  std::iota(window.arrival_.begin(), window.arrival_.end(), Event{0});  // NOLINT(modernize-use-ranges)
 }
 
 void Seen::copy_events(Events& window) {

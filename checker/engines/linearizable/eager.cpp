@@ -293,7 +293,7 @@ std::vector<Chosen> Eager<kWords>::choices() const {
   for (const Node* node = &nodes_[found_]; node->parent != kNothing; node = &nodes_[node->parent]) {
     if (node->item != kNothing) choices.push_back({node->item, nodes_[node->parent].config.layer});
   }
-  std::reverse(choices.begin(), choices.end());
+  std::ranges::reverse(choices);
   return choices;
 }
 

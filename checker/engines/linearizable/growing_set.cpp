@@ -23,8 +23,8 @@ class GrowingSet {
       if (first == kNoOp || history_.call(add) < history_.call(first)) first = add;
     }
     const auto rank = [&](OpId read) { return std::pair(shown_by(history_, read).size(), history_.call(read)); };
-    std::stable_sort(reads_.begin(), reads_.end(), [&](OpId a, OpId b) { return rank(a) < rank(b); });
-    std::stable_sort(adds_.begin(), adds_.end(), [&](OpId a, OpId b) { return relations_.settled(a) < relations_.settled(b); });
+    std::ranges::stable_sort(reads_, [&](OpId a, OpId b) { return rank(a) < rank(b); });
+    std::ranges::stable_sort(adds_, [&](OpId a, OpId b) { return relations_.settled(a) < relations_.settled(b); });
   }
 
   KeyFinding decide(Budget& budget) {
@@ -74,7 +74,7 @@ class GrowingSet {
     std::vector<OpId> core = adds_;
     core.push_back(read);
     if (other != kNoOp && other != read) core.push_back(other);
-    std::sort(core.begin(), core.end());
+    std::ranges::sort(core);
     return KeyFinding::violated(std::move(core));
   }
 

@@ -2,6 +2,7 @@
 #include "checker/engines/linearizable/growth.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <string>
 
 namespace clio::linearizable {
@@ -18,7 +19,7 @@ std::vector<std::uint32_t> asking_most(const ObjectProblem& problem) {
   for (std::size_t i = 0; i < std::min(problem.items.size(), kAskedFirst); ++i) {
     if (answered(problem.items[i])) asked.push_back(history.expected(problem.items[i].op));
   }
-  std::sort(asked.begin(), asked.end());
+  std::ranges::sort(asked);
   ValueId question = kNull;
   std::ptrdiff_t most = 0;
   for (auto first = asked.begin(), end = first; first != asked.end(); first = end) {
@@ -62,7 +63,7 @@ Growth::Growth(const ObjectProblem& problem, const Timeline& times) {
     if (member.as_int() != nullptr && members.size() < kMembersTried) members.push_back(name);
   });
   const auto member_grows = [&](std::string_view member) { return grows_in(member, true) || grows_in(member, false); };
-  const bool any = members.empty() ? grows_in({}, false) : std::any_of(members.rbegin(), members.rend(), member_grows);
+  const bool any = members.empty() ? grows_in({}, false) : std::ranges::any_of(std::views::reverse(members), member_grows);
   if (!any) heights_ = {};
   if (!any) return;
   lowest_.assign(times.by_call.size() + 1, kNoItem);

@@ -243,14 +243,12 @@ class Insertion {
     Answers answers;
     any_place(i, [&](std::size_t place) {
       const std::optional<ValueId> found = answer(state_at(place), i);
-      if (found && *found != kNull && std::find(answers.begin(), answers.end(), *found) == answers.end()) answers.push_back(*found);
+      if (found && *found != kNull && !std::ranges::contains(answers, *found)) answers.push_back(*found);
       return answers.size() == kAnswers;
     });
     return answers;
   }
-  [[nodiscard]] static bool among(ValueId value, const Answers& answers) {
-    return std::find(answers.begin(), answers.end(), value) != answers.end();
-  }
+  [[nodiscard]] static bool among(ValueId value, const Answers& answers) { return std::ranges::contains(answers, value); }
 
   /// Puts these behind the place if that `helps`; else all stays as it was.
   template <class Helps>
@@ -380,8 +378,7 @@ class Insertion {
         if (open != i && all.placed_[open] == 0 && wanted) items_.push_back(open);
       }
       if (!fits()) return;
-      std::stable_sort(items_.begin(), items_.end(),
-                       [&](std::uint32_t a, std::uint32_t b) { return all.items_[a].settled < all.items_[b].settled; });
+      std::ranges::stable_sort(items_, [&](std::uint32_t a, std::uint32_t b) { return all.items_[a].settled < all.items_[b].settled; });
       for (std::size_t c = 0; c < items_.size(); ++c) {
         const ObjectProblem::Item& item = all.items_[items_[c]];
         if (item.settled <= all.now_ || items_[c] == i) needed_ |= bit(c);
@@ -406,7 +403,7 @@ class Insertion {
         c = ~std::size_t{0};
       }
       if ((needed_ & ~taken) == 0) return true;
-      if (std::find(seen_.begin(), seen_.end(), std::pair(state, taken)) == seen_.end()) {
+      if (!std::ranges::contains(seen_, std::pair(state, taken))) {
         seen_.emplace_back(state, taken);
         for (std::size_t c = 0; c < items_.size() && all_.steps_left_ > 0; ++c) {
           if (!may_come(c, taken) || all_.items_[items_[c]].observes) continue;
@@ -444,8 +441,7 @@ class Insertion {
       while (first > floor_ && ahead(state_at(first), i)) --first;
       if (first > floor_ && bridge(first, i, length, unknown)) return true;
     }
-    return std::any_of(passed.begin(), passed.end(),
-                       [&](std::size_t place) { return steps_left_ > 0 && bridge(place, i, length, unknown); });
+    return std::ranges::any_of(passed, [&](std::size_t place) { return steps_left_ > 0 && bridge(place, i, length, unknown); });
   }
 
   /// Puts others at the place, up to `length`, so that it fits behind them.
@@ -463,8 +459,8 @@ class Insertion {
         candidates.push_back({*open});
     }
     // Of those that do the same the one that settles first is taken.
-    std::stable_sort(candidates.begin(), candidates.end(),
-                     [&](const Candidate& a, const Candidate& b) { return items_[a.item].settled < items_[b.item].settled; });
+    std::ranges::stable_sort(candidates,
+                             [&](const Candidate& a, const Candidate& b) { return items_[a.item].settled < items_[b.item].settled; });
     const auto settled_before = [&](Time call) {
       std::uint64_t settled = 0;
       for (std::size_t c = 0; c < candidates.size() && items_[candidates[c].item].settled < call; ++c) settled |= std::uint64_t{1} << c;
@@ -489,11 +485,11 @@ class Insertion {
         if (taken == sequences[s].taken || (candidates[c].after & ~taken) != 0) continue;
         const std::optional<StateId> after = step(sequences[s].state, candidates[c].item);
         const auto no_worse = [&](const Sequence& known) { return known.state == *after && (known.taken & ~taken) == 0; };
-        if (!after || std::any_of(sequences.begin(), sequences.end(), no_worse)) continue;
+        if (!after || std::ranges::any_of(sequences, no_worse)) continue;
         if ((first & ~taken) == 0 && step(*after, i)) {
           Items path{i, candidates[c].item};
           for (std::size_t n = s; n != 0; n = sequences[n].shorter) path.push_back(candidates[sequences[n].last].item);
-          std::reverse(path.begin(), path.end());
+          std::ranges::reverse(path);
           if (arrange(place, with_readers(place, path))) return true;
         }
         if (sequences.size() < kSequences && !ahead(*after, i)) sequences.push_back({*after, taken, s, c});
@@ -505,7 +501,7 @@ class Insertion {
   Items with_readers(std::size_t place, const Items& path) {
     Items readers, others, tail;
     for (std::size_t p = place; p < order_.size(); ++p) {
-      if (std::find(path.begin(), path.end(), order_[p].item) == path.end()) (reads_at(p) ? readers : others).push_back(order_[p].item);
+      if (!std::ranges::contains(path, order_[p].item)) (reads_at(p) ? readers : others).push_back(order_[p].item);
     }
     StateId state = state_at(place);
     const auto let_read = [&] {
@@ -548,7 +544,7 @@ class Insertion {
       }
       order_.resize(place);
       sort_by_time(again, scratch);
-      const bool all = std::all_of(again.begin(), again.end(), [&](const AtTime& next) {
+      const bool all = std::ranges::all_of(again, [&](const AtTime& next) {
         steps_left_ = std::min(steps_in_all_, kStepsAtOnce / 8);
         return placed_[next.what] != 0 || this->place(next.what) || mend(next.what, 1);
       });

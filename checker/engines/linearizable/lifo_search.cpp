@@ -259,7 +259,7 @@ class LifoSearch {
       choices.push_back({push->push, reached_[push->before].layer});
       node = push->before;
     }
-    std::reverse(choices.begin(), choices.end());
+    std::ranges::reverse(choices);
     return choices;
   }
 

@@ -42,7 +42,7 @@ class OneWayCounter {
       }
     }
     for (auto& [delta, ops] : reserve) {
-      std::stable_sort(ops.begin(), ops.end(), [&](OpId a, OpId b) { return history_.call(a) < history_.call(b); });
+      std::ranges::stable_sort(ops, [&](OpId a, OpId b) { return history_.call(a) < history_.call(b); });
       reserve_.push_back({delta, std::move(ops)});
     }
     make_gaps(std::move(reads), number(history_.initial(key)));
@@ -51,7 +51,7 @@ class OneWayCounter {
   std::optional<std::vector<OpId>> order() {
     constexpr std::size_t kWidthMin = 2, kWidthMax = 128, kWider = 4, kGapsBack = 4;
     const auto impossible = [](const Gap& gap) { return gap.sum < 0 || gap.opens > gap.closes; };
-    if (std::any_of(gaps_.begin(), gaps_.end(), impossible) || reserve_.size() > kDeltasMax || !list_open()) return std::nullopt;
+    if (std::ranges::any_of(gaps_, impossible) || reserve_.size() > kDeltasMax || !list_open()) return std::nullopt;
     used_.emplace_back(reserve_.size());
     beams_.push_back({State()});
     std::size_t width = kWidthMin, failed_at = 0;
@@ -108,7 +108,7 @@ class OneWayCounter {
 
   void make_gaps(std::vector<OpId> reads, Sum value) {
     const auto rank = [&](OpId read) { return std::pair(number(history_.value(read)), history_.call(read)); };
-    std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return rank(a) < rank(b); });
+    std::ranges::stable_sort(reads, [&](OpId a, OpId b) { return rank(a) < rank(b); });
     Time latest = kBeforeAllTime;
     for (const OpId read : reads) {
       const Sum sum = rank(read).first - value;
@@ -123,7 +123,7 @@ class OneWayCounter {
 
   /// Sorts the additions by their return, and lists the later ones that are open at each. False if more than 64 are open at once.
   bool list_open() {
-    std::stable_sort(adds_.begin(), adds_.end(), [](const Add& a, const Add& b) { return a.end < b.end; });
+    std::ranges::stable_sort(adds_, [](const Add& a, const Add& b) { return a.end < b.end; });
     std::vector<Stay> stays;
     for (const Add& add : adds_) stays.push_back({add.call, std::min(add.end, kNever - 1)});
     const Timeline times(stays);
@@ -132,7 +132,7 @@ class OneWayCounter {
     for (std::uint32_t i = 0, arrived = 0; i < adds_.size(); ++i) {
       adds_[i].bit = std::uint64_t{1} << times.slot[i];
       for (; arrived < times.arrived[i]; ++arrived) {
-        open.insert(std::upper_bound(open.begin(), open.end(), times.by_call[arrived]), times.by_call[arrived]);
+        open.insert(std::ranges::upper_bound(open, times.by_call[arrived]), times.by_call[arrived]);
       }
       open.erase(open.begin());
       open_.insert(open_.end(), open.begin(), open.end());
@@ -151,7 +151,7 @@ class OneWayCounter {
       stop_if_spent(&budget_);
       expand(gap, i, width);
     }
-    std::stable_sort(candidates_.begin(), candidates_.end(), [](const auto& a, const auto& b) { return a.first.rank() < b.first.rank(); });
+    std::ranges::stable_sort(candidates_, [](const auto& a, const auto& b) { return a.first.rank() < b.first.rank(); });
     std::vector<State> beam;
     for (const auto& [candidate, rest] : candidates_) {
       State state = candidate;
@@ -160,7 +160,7 @@ class OneWayCounter {
       const auto same = [&](const State& other) {
         return other.ahead == state.ahead && other.next == state.next && used_[other.used] == used;
       };
-      if (std::any_of(beam.begin(), beam.end(), same)) continue;
+      if (std::ranges::any_of(beam, same)) continue;
       if (rest != 0) {
         reservation_.add(kBytesOfVector + sizeof(std::uint32_t) * used.size());
         state.used = static_cast<std::uint32_t>(used_.size());

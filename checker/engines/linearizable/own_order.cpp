@@ -26,6 +26,7 @@
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/support/name_list.hpp"
+#include "checker/support/sort_and_unique.hpp"
 
 namespace clio::linearizable {
 namespace {
@@ -36,7 +37,7 @@ std::vector<std::pair<OpId, OpId>> touching_pairs(const BaseRelations& relations
   std::vector<OpId> operations(among.begin(), among.end());
   std::erase_if(operations, [&](OpId op) { return !keeps_its_place(history, op); });
   const auto place = [&](OpId op) { return std::pair(history.process(op), relations.position(op)); };
-  std::sort(operations.begin(), operations.end(), [&](OpId a, OpId b) { return place(a) < place(b); });
+  std::ranges::sort(operations, [&](OpId a, OpId b) { return place(a) < place(b); });
   std::vector<std::pair<OpId, OpId>> pairs;
   OpId last = kNoOp;
   for (const OpId op : operations) {
@@ -48,7 +49,7 @@ std::vector<std::pair<OpId, OpId>> touching_pairs(const BaseRelations& relations
 
 bool keeps_own_order(const BaseRelations& relations, std::span<const OpId> order) {
   std::unordered_map<ProcessId, std::uint32_t> furthest;
-  return std::all_of(order.begin(), order.end(), [&](OpId op) {
+  return std::ranges::all_of(order, [&](OpId op) {
     if (!keeps_its_place(relations.history(), op)) return true;
     std::uint32_t& position = furthest[relations.history().process(op)];
     position = std::max(position, relations.position(op));
@@ -65,11 +66,11 @@ std::vector<std::uint32_t> deadlines(const BaseRelations& relations, std::span<c
     if (ObjectSpace::only_observes(history, order[place])) deadline[index(order[place])] = place;
   }
   std::vector<OpId> by_call = participants_on(relations, std::array{KeyId{}});
-  std::stable_sort(by_call.begin(), by_call.end(), [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
+  std::ranges::stable_sort(by_call, [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
   std::vector<std::uint32_t> from_here(by_call.size() + 1, kNone);
   for (std::size_t i = by_call.size(); i-- > 0;) {
     const OpId op = by_call[i];
-    const auto later = std::partition_point(by_call.begin(), by_call.end(), [&](OpId b) { return !relations.before_in_real_time(op, b); });
+    const auto later = std::ranges::partition_point(by_call, [&](OpId b) { return !relations.before_in_real_time(op, b); });
     std::uint32_t& own = of_process[index(history.process(op))];
     own = deadline[index(op)] = std::min({deadline[index(op)], own, from_here[static_cast<std::size_t>(later - by_call.begin())]});
     from_here[i] = std::min(from_here[i + 1], own);
@@ -82,7 +83,7 @@ History with_reads_apart(const BaseRelations& relations) {
   const History& history = relations.history();
   std::vector<OpId> reads = all_operations(history);
   std::erase_if(reads, [&](OpId op) { return keeps_its_place(history, op); });
-  std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
+  std::ranges::stable_sort(reads, [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
   std::vector<ProcessId> processes(history.columns().process.all().begin(), history.columns().process.all().end());
   std::vector<Value> names;  // a script may ask who reads
   std::vector<std::deque<OpId>> latest(history.process_count());
@@ -159,8 +160,7 @@ std::vector<std::uint32_t> likely_times(const BaseRelations& relations) {
   const History& history = relations.history();
   std::vector<Time> ticks;
   for (const OpId op : all_operations(history)) ticks.insert(ticks.end(), {history.call(op), history.response(op)});
-  std::sort(ticks.begin(), ticks.end());
-  ticks.erase(std::unique(ticks.begin(), ticks.end()), ticks.end());
+  sort_and_unique(ticks);
   const std::size_t parts = std::numeric_limits<std::int32_t>::max() / (ticks.size() + 1);
   std::vector<std::uint32_t> likely(history.size());
   for (std::size_t p = 0; p < relations.session_count(); ++p) {
@@ -170,7 +170,7 @@ std::vector<std::uint32_t> likely_times(const BaseRelations& relations) {
       times.insert(times.end(), {history.call(op), relations.optional(op) ? history.call(op) : history.response(op)});
     for (std::size_t first = 0, end = 0; first < times.size(); first = end) {
       while (end < times.size() && times[end] == times[first]) ++end;
-      const auto tick = static_cast<std::size_t>(std::lower_bound(ticks.begin(), ticks.end(), times[first]) - ticks.begin());
+      const auto tick = static_cast<std::size_t>(std::ranges::lower_bound(ticks, times[first]) - ticks.begin());
       for (std::size_t i = first; i < end; ++i)
         likely[index(session[i / 2])] += static_cast<std::uint32_t>(tick * parts + (i - first + 1) * parts / (end - first + 1));
     }
@@ -190,7 +190,7 @@ History with_own_order_in_times(const BaseRelations& relations, Scope scope) {
     begins.emplace_back(history.call(op), 0);
     ends.emplace_back(relations.settled(op), std::numeric_limits<std::size_t>::max());
   }
-  const bool lists_calls = std::is_sorted(begins.begin(), begins.end());  // otherwise the file probably lists returns
+  const bool lists_calls = std::ranges::is_sorted(begins);  // otherwise the file probably lists returns
   for (std::size_t i = 0; i < (scope == Scope::per_key ? history.key_count() : relations.session_count()); ++i) {
     const std::span<const OpId> among =
         scope == Scope::per_key ? relations.on_key(id_at<KeyId>(i)) : relations.session(id_at<ProcessId>(i));
@@ -201,10 +201,8 @@ History with_own_order_in_times(const BaseRelations& relations, Scope scope) {
     }
   }
   std::vector<Instant> sorted = ends;
-  std::sort(sorted.begin(), sorted.end());
-  const auto rank = [&](const Instant& instant) -> Time {
-    return std::lower_bound(sorted.begin(), sorted.end(), instant) - sorted.begin();
-  };
+  std::ranges::sort(sorted);
+  const auto rank = [&](const Instant& instant) -> Time { return std::ranges::lower_bound(sorted, instant) - sorted.begin(); };
   std::vector<Time> calls, responses;
   for (const OpId op : all_operations(history)) {
     calls.push_back(rank(begins[index(op)]));
@@ -219,8 +217,7 @@ Finding keep_own_order(const BaseRelations& relations, Finding by_real_time, Bud
   std::optional<Finding> open;
   for (std::span<const OpId> rest = by_real_time.witness; !rest.empty();) {
     const KeyId key = history.key(rest.front());
-    const std::span<const OpId> order(rest.begin(),
-                                      std::find_if(rest.begin(), rest.end(), [&](OpId op) { return history.key(op) != key; }));
+    const std::span<const OpId> order(rest.begin(), std::ranges::find_if(rest, [&](OpId op) { return history.key(op) != key; }));
     rest = rest.subspan(order.size());
     if (keeps_own_order(relations, order)) {
       result.witness.insert(result.witness.end(), order.begin(), order.end());
@@ -230,8 +227,7 @@ Finding keep_own_order(const BaseRelations& relations, Finding by_real_time, Bud
     const SubHistory part = bare_part(history, relations.on_key(key));
     std::vector<OpId> in_part;
     for (const OpId op : order)
-      in_part.push_back(
-          id_at<OpId>(static_cast<std::size_t>(std::lower_bound(part.origin.begin(), part.origin.end(), op) - part.origin.begin())));
+      in_part.push_back(id_at<OpId>(static_cast<std::size_t>(std::ranges::lower_bound(part.origin, op) - part.origin.begin())));
     Finding finding = decide_with_own_order(BaseRelations(part.history), in_part, budget, effort);
     if (finding.answer == Answer::violated) return Finding::violated(std::move(finding.engine), in_whole(part, std::move(finding.core)));
     for (const OpId op : finding.witness) result.witness.push_back(part.origin[index(op)]);

@@ -47,7 +47,7 @@ class PairSearch {
       }
     }
     for (std::vector<OpId>& operations : unknown_)
-      std::stable_sort(operations.begin(), operations.end(), [&](OpId a, OpId b) { return history_.call(a) < history_.call(b); });
+      std::ranges::stable_sort(operations, [&](OpId a, OpId b) { return history_.call(a) < history_.call(b); });
   }
 
   /// Each dequeue comes as early as the enqueues allow.
@@ -92,7 +92,7 @@ class PairSearch {
         if (history_.value(put) == history_.value(take)) moves.push_back({put, take});
       }
     }
-    const auto lost = std::find_if(takes.begin(), takes.end(), [&](OpId take) { return relations_.optional(take); });
+    const auto lost = std::ranges::find_if(takes, [&](OpId take) { return relations_.optional(take); });
     for (const OpId put : puts) {
       if (relations_.optional(put) || surplus_[history_.value(put)] <= 0) continue;
       if (left_[kTakes] == 0 || lost != takes.end()) moves.push_back({put, left_[kTakes] == 0 ? kNoOp : *lost});
@@ -158,7 +158,7 @@ class PairSearch {
   [[nodiscard]] std::size_t last_before(OpId op, std::size_t side) const {
     std::size_t last = 0;
     for (const auto& [operations, next] : lanes_[side]) {
-      const auto end = std::partition_point(operations.begin(), operations.end(), [&](OpId other) { return precedes(other, op); });
+      const auto end = std::ranges::partition_point(operations, [&](OpId other) { return precedes(other, op); });
       if (end != operations.begin()) last = std::max(last, place_[index(end[-1])]);
     }
     return last;

@@ -39,7 +39,7 @@ class ValueOrderSearch {
   ValueOrderSearch(const BaseRelations& relations, std::span<const OpId> by_real_time, Budget& budget)
       : relations_(relations), history_(relations.history()), budget_(budget), operations_(by_real_time.begin(), by_real_time.end()) {
     const auto place = [&](OpId op) { return std::tuple(relations.optional(op), history_.process(op), relations.position(op)); };
-    std::sort(operations_.begin(), operations_.end(), [&](OpId a, OpId b) { return place(a) < place(b); });
+    std::ranges::sort(operations_, [&](OpId a, OpId b) { return place(a) < place(b); });
     std::vector<Event> event_of(history_.size());
     for (Event event = 0; event < operations_.size(); ++event) {
       event_of[index(operations_[event])] = event;
@@ -69,15 +69,15 @@ class ValueOrderSearch {
   /// Derives what holds before anything is placed. Returns false if that is contradictory.
   bool start() {
     std::vector<Event> by_call(operations_.size());
-    std::iota(by_call.begin(), by_call.end(), 0);
-    std::stable_sort(by_call.begin(), by_call.end(), [&](Event a, Event b) { return call(a) < call(b); });  // unknown ones last
+    std::iota(by_call.begin(), by_call.end(), 0);                                            // NOLINT(modernize-use-ranges)
+    std::ranges::stable_sort(by_call, [&](Event a, Event b) { return call(a) < call(b); });  // unknown ones last
     clocks_.resize(clock_entries());
     std::vector<Event> returned = next_;  // by session: its first event that has not returned
     for (const Event event : by_call) {
       for (std::uint32_t s = 0; s < next_.size(); ++s) {
         while (returned[s] < begin_[s + 1] && has_returned(returned[s], event)) ++returned[s];
       }
-      std::copy(returned.begin(), returned.end(), &clock(event, 0));
+      std::ranges::copy(returned, &clock(event, 0));
       clock(event, session_[event]) = event + 1;
     }
     for (auto one = by_call.begin(); one != by_call.end() && !budget_.spent(); ++one) {
@@ -224,7 +224,7 @@ bool has_one_matching(const BaseRelations& relations) {
   const History& history = relations.history();
   std::set<ValueId> values{kNull};
   const std::span<const OpId> operations = relations.on_key(KeyId{});
-  return std::all_of(operations.begin(), operations.end(), [&](OpId op) {
+  return std::ranges::all_of(operations, [&](OpId op) {
     const bool puts = history.kind(op) == Kind::enqueue || history.kind(op) == Kind::push;
     return !relations.optional(op) && (!puts || values.insert(history.value(op)).second);
   });

@@ -55,7 +55,7 @@ std::optional<std::vector<OpId>> fallen_counter(const BaseRelations& relations, 
   std::unordered_map<ProcessId, Known> sessions;
   std::vector<OpId> certain = those_on_key(relations, key, [&](OpId op) { return !relations.optional(op); });
   if (!relations.sessions_in_file_order()) {
-    std::stable_sort(certain.begin(), certain.end(), [&](OpId a, OpId b) { return relations.position(a) < relations.position(b); });
+    std::ranges::stable_sort(certain, [&](OpId a, OpId b) { return relations.position(a) < relations.position(b); });
   }
   std::optional<std::vector<OpId>> core;
   for (const OpId op : certain) {

@@ -24,10 +24,10 @@ Parts::Parts(const BaseRelations& relations, Scope scope, UnknownCas unknown_cas
   }
   findings_.resize(keys_.size());
   open_.resize(keys_.size());
-  std::iota(open_.begin(), open_.end(), std::size_t{0});
+  std::iota(open_.begin(), open_.end(), std::size_t{0});  // NOLINT(modernize-use-ranges)
   if (scope_ == Scope::all_keys) return;
   const auto size = [&](std::size_t part) { return relations.on_key(keys_[part].front()).size(); };
-  std::stable_sort(open_.begin(), open_.end(), [&](std::size_t a, std::size_t b) { return size(a) > size(b); });
+  std::ranges::stable_sort(open_, [&](std::size_t a, std::size_t b) { return size(a) > size(b); });
 }
 
 Finding Parts::decide(Stage stage, Budget& budget) {

@@ -61,7 +61,7 @@ std::vector<OpId> with_shown_changes(const BaseRelations& relations, KeyId key, 
   const History& history = relations.history();
   std::vector<OpId> closed;
   std::copy_if(relations.on_key(key).begin(), relations.on_key(key).end(), std::back_inserter(closed), [&](OpId op) {
-    return std::any_of(core.begin(), core.end(), [&](OpId kept) {
+    return std::ranges::any_of(core, [&](OpId kept) {
       const bool read_and_change = history.kind(kept) == Kind::read && history.kind(op) != Kind::read;
       return kept == op || (read_and_change && may_show(history, string_of(history, history.value(kept)), op));
     });
@@ -97,7 +97,7 @@ std::optional<std::vector<OpId>> contradicting_text_read(const BaseRelations& re
   }
   const TextBases bases(relations, key);
   for (auto& [process, session] : sessions) {
-    std::sort(session.begin(), session.end(), [&](OpId a, OpId b) { return relations.position(a) < relations.position(b); });
+    std::ranges::sort(session, [&](OpId a, OpId b) { return relations.position(a) < relations.position(b); });
     const std::vector<OpId> core = contradiction_in(history, session, bases);
     if (!core.empty()) return with_shown_changes(relations, key, core);
   }

@@ -123,7 +123,7 @@ class MustSee {
     if (static_cast<std::size_t>(std::count_if(shown.begin(), shown.end(), marked)) == marked_on_[index(key)]) return kNoOp;
     std::vector<bool> is_shown(history_.size());
     for (const OpId add : shown) is_shown[index(add)] = true;
-    return *std::find_if(marked_.begin(), marked_.end(), [&](OpId add) { return history_.key(add) == key && !is_shown[index(add)]; });
+    return *std::ranges::find_if(marked_, [&](OpId add) { return history_.key(add) == key && !is_shown[index(add)]; });
   }
 
   [[nodiscard]] std::vector<OpId> why_seen(OpId add, OpId read) const {
@@ -202,7 +202,7 @@ class GrowingOrder {
       if (add == kNoOp || !sets_.effective(add)) continue;
       edges_.push_back(history_.success(op) ? graph::Edge{vertex(add), vertex(op)} : graph::Edge{vertex(op), vertex(add)});
     }
-    std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return sets_.shown(a).size() < sets_.shown(b).size(); });
+    std::ranges::stable_sort(reads, [&](OpId a, OpId b) { return sets_.shown(a).size() < sets_.shown(b).size(); });
     // The reads of one size lie between two vertices of their own, the last two so far.
     std::size_t size = 0;
     for (std::size_t i = 0; i < reads.size(); ++i) {

@@ -41,7 +41,7 @@ Ruling judge_part(const History& history, const Model& model, const std::vector<
     // A compare-and-set that is here only as a source may have lost its own, and then the part would ask for more than the whole.
     const auto source = chosen.find(part.origin[index(accesses.external_read(read).op)]);
     if (source == chosen.end()) return {};
-    const auto place = std::lower_bound(operations.begin(), operations.end(), source->second) - operations.begin();
+    const auto place = std::ranges::lower_bound(operations, source->second) - operations.begin();
     sources.push_back(source->second == kInitialValue ? kInitialValue : id_at<OpId>(static_cast<std::size_t>(place)));
   }
   Budget turn(budget, short_turn(operations.size()));
@@ -58,7 +58,7 @@ Ruling judge_part(const History& history, const Model& model, const std::vector<
 std::vector<std::vector<OpId>> local_conflicts(const Accesses& accesses, const Model& model, std::span<const OpId> sources,
                                                std::span<const OpId> only, const TimeParts& parts, Budget& budget) {
   const History& history = accesses.history();
-  const auto counts = [&](OpId op) { return only.empty() || std::binary_search(only.begin(), only.end(), op); };
+  const auto counts = [&](OpId op) { return only.empty() || std::ranges::binary_search(only, op); };
   std::vector<std::pair<Time, TxnId>> by_time;
   for (std::size_t i = 0; i < (only.empty() ? history.transaction_count() : only.size()); ++i) {
     const OpId op = only.empty() ? history.first_of(id_at<TxnId>(i)) : only[i];

@@ -25,7 +25,7 @@ class AppendOrders {
   std::vector<OpId> misplaced_on(KeyId key, Budget& budget) {
     std::vector<OpId> operations(relations_.on_key(key).begin(), relations_.on_key(key).end());
     const auto in_sessions = [&](OpId op) { return std::pair(history_.process(op), relations_.position(op)); };
-    std::sort(operations.begin(), operations.end(), [&](OpId a, OpId b) { return in_sessions(a) < in_sessions(b); });
+    std::ranges::sort(operations, [&](OpId a, OpId b) { return in_sessions(a) < in_sessions(b); });
     for (auto read = operations.rbegin(); read != operations.rend() && !budget.spent(); ++read) {
       if (lists_.adds(*read) || !take(lists_.shown_in_order(*read))) continue;
       if (std::vector<OpId> found = misplaced_in_list(operations, *read); !found.empty()) return found;
@@ -37,8 +37,7 @@ class AppendOrders {
   /// Makes it the list at hand, unless that has its elements in this order already.
   bool take(std::vector<OpId> list) {
     std::uint32_t last = 0;
-    if (std::all_of(list.begin(), list.end(), [&](OpId append) { return std::exchange(last, place(append)) < place(append); }))
-      return false;
+    if (std::ranges::all_of(list, [&](OpId append) { return std::exchange(last, place(append)) < place(append); })) return false;
     for (const OpId append : list_) place_[index(append)] = 0;
     list_ = std::move(list);
     for (std::uint32_t i = 0; i < list_.size(); ++i) place_[index(list_[i])] = i + 1;

@@ -50,7 +50,7 @@ std::optional<std::vector<OrderChoices::Choice>> OrderChoices::rule_out(std::vec
     Choice choice = choices_[i];
     if (!solver_->holds(static_cast<int>(i) + 1)) std::swap(choice.first, choice.second);
     std::vector<Node>& before = before_[choice.second];
-    if (std::find(before.begin(), before.end(), choice.first) != before.end()) continue;
+    if (std::ranges::contains(before, choice.first)) continue;
     before.push_back(choice.first);
     std::erase(before_[choice.first], choice.second);
     turned.push_back(choice);

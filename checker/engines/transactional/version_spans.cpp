@@ -13,9 +13,9 @@ namespace clio::transactional {
 
 VersionSpans::VersionSpans(const Transactions& transactions) {
   collect(transactions);
-  std::copy_if(spans_.begin(), spans_.end(), std::back_inserter(placed_), [](const Span& span) { return span.first_read != kNoOp; });
-  std::sort(spans_.begin(), spans_.end(),
-            [](const Span& a, const Span& b) { return std::tie(a.place, a.first, a.node) < std::tie(b.place, b.first, b.node); });
+  std::ranges::copy_if(spans_, std::back_inserter(placed_), [](const Span& span) { return span.first_read != kNoOp; });
+  std::ranges::sort(spans_,
+                    [](const Span& a, const Span& b) { return std::tie(a.place, a.first, a.node) < std::tie(b.place, b.first, b.node); });
   find_overlaps(transactions);
   std::erase_if(spans_, [](const Span& span) { return span.node == kFromInitial; });
 }
@@ -35,7 +35,7 @@ void VersionSpans::collect(const Transactions& t) {
   }
   // Without writes that lack a version, every read has the latest write below it as its source, and so nothing can overlap.
   const auto is_empty = [](const Span& span) { return span.first > span.last; };
-  if (std::none_of(spans_.begin(), spans_.end(), is_empty)) return;
+  if (std::ranges::none_of(spans_, is_empty)) return;
   for (Node node = 0; node < t.size(); ++node) {
     for (std::size_t i = 0; i < t.reads(node).size(); ++i) {
       const auto [place, source] = t.reads(node)[i];
@@ -43,7 +43,7 @@ void VersionSpans::collect(const Transactions& t) {
       const std::optional<std::int64_t> version = versions::of_read(t.history(), read);
       if (source == kUndecided || !version) continue;
       const std::span<const Place> places = source == kFromInitial ? std::span<const Place>() : t.writes(source);
-      const auto offset = static_cast<std::size_t>(std::lower_bound(places.begin(), places.end(), place) - places.begin());
+      const auto offset = static_cast<std::size_t>(std::ranges::lower_bound(places, place) - places.begin());
       Span& span = spans_[source == kFromInitial ? place : first_span[source] + offset];
       if (*version < span.first || is_empty(span)) span.first = *version, span.first_read = read;
       if (*version > span.last) span.last = *version, span.last_read = read;
@@ -69,8 +69,8 @@ void VersionSpans::find_overlaps(const Transactions& t) {
 }
 
 OpId VersionSpans::placing_read(Node node, Place place) const {
-  const auto found = std::partition_point(placed_.begin(), placed_.end(),
-                                          [&](const Span& span) { return std::tie(span.node, span.place) < std::tie(node, place); });
+  const auto found =
+      std::ranges::partition_point(placed_, [&](const Span& span) { return std::tie(span.node, span.place) < std::tie(node, place); });
   return found != placed_.end() && found->node == node && found->place == place ? found->first_read : kNoOp;
 }
 

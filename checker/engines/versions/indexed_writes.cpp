@@ -22,7 +22,7 @@ IndexedWrites::IndexedWrites(const BaseRelations& relations, const std::vector<b
                      [](const Versioned& a, const Versioned& b) { return a.version < b.version; });
     key_begin_.push_back(static_cast<std::uint32_t>(versioned_.size()));
   }
-  std::stable_sort(unversioned_.begin(), unversioned_.end(), [](const Unversioned& a, const Unversioned& b) { return a.cell < b.cell; });
+  std::ranges::stable_sort(unversioned_, [](const Unversioned& a, const Unversioned& b) { return a.cell < b.cell; });
 }
 
 std::span<const IndexedWrites::Versioned> IndexedWrites::latest(KeyId key, std::int64_t version) const {
@@ -35,7 +35,7 @@ std::span<const IndexedWrites::Versioned> IndexedWrites::latest(KeyId key, std::
 
 std::pair<OpId, OpId> IndexedWrites::first_conflict() const {
   const History& history = relations_->history();
-  const auto found = std::adjacent_find(versioned_.begin(), versioned_.end(), [&](const Versioned& a, const Versioned& b) {
+  const auto found = std::ranges::adjacent_find(versioned_, [&](const Versioned& a, const Versioned& b) {
     return a.version == b.version && history.key(a.op) == history.key(b.op) && history.value(a.op) != history.value(b.op);
   });
   return found == versioned_.end() ? std::pair(kNoOp, kNoOp) : std::pair(found->op, (found + 1)->op);

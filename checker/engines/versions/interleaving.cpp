@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <limits>
+#include <ranges>
 #include <span>
 #include <tuple>
 #include <unordered_set>
@@ -29,9 +30,9 @@ class Interleaving {
       if (relations.writes(op) && !relations.optional(op) && !of_update(history_, op)) unversioned_cells_.insert(relations.write_cell(op));
     }
     sort_and_unique(chain_);
-    std::sort(waiting_.begin(), waiting_.end(), [&](OpId a, OpId b) { return is_called_before(b, a); });
+    std::ranges::sort(waiting_, [&](OpId a, OpId b) { return is_called_before(b, a); });
     const auto by_value = [&](OpId op) { return std::tuple(relations.write_cell(op), history_.call(op), op); };
-    std::sort(spare_.begin(), spare_.end(), [&](OpId a, OpId b) { return by_value(a) < by_value(b); });
+    std::ranges::sort(spare_, [&](OpId a, OpId b) { return by_value(a) < by_value(b); });
     state_.held = relations.initial_cell(key);
   }
 
@@ -141,7 +142,7 @@ class Interleaving {
     std::tie(open, deadline) = open_operations();
     const auto may_come_next = [&](OpId op) {
       const auto precedes = [&](OpId other) { return relations_.session_ordered(other, op) && keeps_its_place(history_, other); };
-      return fits(op) && !(keeps_its_place(history_, op) && std::any_of(open.begin(), open.end(), precedes));
+      return fits(op) && !(keeps_its_place(history_, op) && std::ranges::any_of(open, precedes));
     };
     std::int64_t oldest = std::numeric_limits<std::int64_t>::max();
     bool all_have_versions = true;
@@ -161,7 +162,7 @@ class Interleaving {
       choices.push_back(op);
     }
     const auto urgency = [&](OpId op) { return std::tuple(relations_.writes(op), history_.response(op), op); };
-    std::sort(choices.begin(), choices.end(), [&](OpId a, OpId b) { return urgency(a) < urgency(b); });
+    std::ranges::sort(choices, [&](OpId a, OpId b) { return urgency(a) < urgency(b); });
     for (const OpId read : open) {
       if (!may_read_new_write(read)) continue;
       if (unversioned_cells_.contains(relations_.read_cell(read)) && history_.call(read) > needy_until_) continue;
@@ -169,7 +170,7 @@ class Interleaving {
         return finds(read, relations_.write_cell(write)) && history_.call(write) <= deadline && may_come_next(write);
       };
       const std::span<const OpId> spare = spare_for(read);
-      const auto found = std::find_if(spare.begin(), spare.end(), helps);
+      const auto found = std::ranges::find_if(spare, helps);
       if (found != spare.end()) choices.push_back(*found);
     }
     return choices;
@@ -177,7 +178,7 @@ class Interleaving {
 
   void take(OpId op, std::size_t choice) {
     std::vector<OpId>& list = relations_.optional(op) ? spare_ : waiting_;
-    const auto place = std::find(list.rbegin(), list.rend(), op).base() - 1;
+    const auto place = std::ranges::find(std::views::reverse(list), op).base() - 1;
     path_.push_back({op, choice, static_cast<std::size_t>(place - list.begin()), state_});
     list.erase(place);
     state_.done ^= mixed(mixed(mixed(index(op))));

@@ -20,8 +20,8 @@ std::vector<OpId> first_stale_pair(const BaseRelations& relations, KeyId key) {
     if (is_update(history, op) ? of_update(history, op) : of_read(history, op)) by_call.push_back(op);
   }
   std::vector<OpId> by_response = by_call;
-  std::stable_sort(by_call.begin(), by_call.end(), [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
-  std::stable_sort(by_response.begin(), by_response.end(), [&](OpId a, OpId b) { return history.response(a) < history.response(b); });
+  std::ranges::stable_sort(by_call, [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
+  std::ranges::stable_sort(by_response, [&](OpId a, OpId b) { return history.response(a) < history.response(b); });
   const auto is_newer = [&](OpId a, OpId b) { return a != kNoOp && (b == kNoOp || history.version(a) > history.version(b)); };
   OpId newest_update = kNoOp, newest_read = kNoOp;  // of the operations that have returned
   auto next = by_response.begin();

@@ -89,7 +89,7 @@ bool Sweep::insert_timed_out_writes(KeyId key, std::vector<OpId> spare) {
     while (next != acknowledged.end() && next->version < read.version) chain_.push_back(*next++);
     if (next != acknowledged.end() && next->version == read.version && follows_own_version(read)) chain_.push_back(*next++);
     if (observes(read.op, chain_.size())) continue;
-    const auto found = std::find_if(spare.begin(), spare.end(), [&](OpId write) {
+    const auto found = std::ranges::find_if(spare, [&](OpId write) {
       const bool fits = (relations_.write_cell(write) == relations_.read_cell(read.op)) != relations_.reads_other(read.op);
       return fits && (history_.kind(write) != Kind::cas || observes(write, chain_.size()));
     });
@@ -137,7 +137,7 @@ bool Sweep::observes(OpId read, std::size_t writes) const {
 }
 
 std::size_t Sweep::writes_up_to(std::int64_t version) const {
-  const auto end = std::partition_point(chain_.begin(), chain_.end(), [&](const Entry& write) { return write.version <= version; });
+  const auto end = std::ranges::partition_point(chain_, [&](const Entry& write) { return write.version <= version; });
   return static_cast<std::size_t>(end - chain_.begin());
 }
 

@@ -40,8 +40,7 @@ SubHistory part_with_sessions(const BaseRelations& relations, std::span<const Op
   if (!history.header().only_real_time) return bare_part(history, operations);
   std::vector<std::size_t> by_call(operations.size());
   for (std::size_t i = 0; i < by_call.size(); ++i) by_call[i] = i;
-  std::stable_sort(by_call.begin(), by_call.end(),
-                   [&](auto a, auto b) { return history.call(operations[a]) < history.call(operations[b]); });
+  std::ranges::stable_sort(by_call, [&](auto a, auto b) { return history.call(operations[a]) < history.call(operations[b]); });
   std::vector<std::int64_t> process(operations.size());
   using Spare = std::pair<Time, std::int64_t>;  // from when on it is free, and its name, which is negative
   std::priority_queue<Spare, std::vector<Spare>, std::greater<>> spare;
@@ -74,7 +73,7 @@ Finding decide_part(const BaseRelations& relations, std::span<const OpId> operat
 Finding each_read_alone(const History& history, const std::vector<OpId>& updates, std::span<const OpId> reads, Budget& budget) {
   if (budget.spent_now()) return Finding::unknown(kSweep, budget.reason());
   std::vector<OpId> operations;
-  std::merge(updates.begin(), updates.end(), reads.begin(), reads.end(), std::back_inserter(operations));
+  std::ranges::merge(updates, reads, std::back_inserter(operations));
   const SubHistory part = bare_part(history, operations);
   const BaseRelations relations(part.history);
   if (std::vector<OpId> order; Sweep(relations, budget).append_order(KeyId{}, Sweep::Respects::real_time_except_between_reads, order))
@@ -178,7 +177,7 @@ Finding Engine::decide_sources_in_time() {
     const auto is_late = [&](OpId write) { return is_in_the_future(relations_, write, read.op); };
     if (accesses.may_read_initial(read)) continue;
     const std::vector<OpId> sources = read.source == kOpen ? accesses.candidates(read) : std::vector{read.source};
-    if (std::all_of(sources.begin(), sources.end(), is_late)) return Finding::violated("times", accesses.closed({read.op}));
+    if (std::ranges::all_of(sources, is_late)) return Finding::violated("times", accesses.closed({read.op}));
   }
   return Finding::satisfied(kSweep);
 }

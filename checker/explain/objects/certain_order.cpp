@@ -23,7 +23,7 @@ CertainOrder::CertainOrder(const History& history, const Model& model) : history
 bool CertainOrder::before(OpId a, OpId b) const {
   if (model_.change == Change::settled) {
     if (is_read(history_, a)) return !is_read(history_, b) && in_real_time_order(history_, a, b);
-    return history_.status(a) == Status::ok && std::binary_search(final_reads_.begin(), final_reads_.end(), b);
+    return history_.status(a) == Status::ok && std::ranges::binary_search(final_reads_, b);
   }
   if (!certainly_before(history_, model_, a, b)) return false;
   if (model_.change == Change::each_read_alone) return !is_read(history_, a) || !is_read(history_, b);
@@ -40,7 +40,7 @@ Moment CertainOrder::end(OpId op) const {
 
 void Timeline::sort() {
   const auto sort_by = [&](std::vector<OpId>& operations, Moment (CertainOrder::*moment)(OpId) const) {
-    std::sort(operations.begin(), operations.end(), [&](OpId a, OpId b) {
+    std::ranges::sort(operations, [&](OpId a, OpId b) {
       const Moment left = (order_->*moment)(a), right = (order_->*moment)(b);
       return left != right ? left < right : a < b;
     });

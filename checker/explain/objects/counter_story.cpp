@@ -21,7 +21,7 @@ class CounterTeller : public KeyTeller {
 
   [[nodiscard]] std::optional<Story> story() const {
     std::vector<OpId> reads = of_key([&](OpId op) { return kind(op) == Kind::read && in_core(op); });
-    std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
+    std::ranges::stable_sort(reads, [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
     for (const OpId read : reads) {
       stop_if_spent(&budget_);
       if (!ledger_.range(read).holds(amount(read))) return out_of_range(read);
@@ -128,7 +128,7 @@ class CounterTeller : public KeyTeller {
     const std::vector<OpId> open = open_at(error.read);
     std::map<std::pair<WideSum, bool>, bool> fits;  // by the amount, and by whether the addition is open
     std::erase_if(found, [&](OpId op) {
-      const auto [known, fresh] = fits.try_emplace({amount(op), std::binary_search(open.begin(), open.end(), op)});
+      const auto [known, fresh] = fits.try_emplace({amount(op), std::ranges::binary_search(open, op)});
       if (fresh) known->second = adds_up(error, op, open);
       return !known->second;
     });
@@ -312,10 +312,10 @@ class CounterTeller : public KeyTeller {
   /// An addition that the read `in` must have counted and the read `out` cannot have; kNoOp if there is none.
   [[nodiscard]] OpId counted_alone(const Choices& in, const Choices& out) const {
     const auto always = [&](const Choices& choices, OpId op, bool counted) {
-      const auto open = std::find(choices.open.begin(), choices.open.end(), op);
+      const auto open = std::ranges::find(choices.open, op);
       if (open == choices.open.end()) return before(op, choices.read) == counted;
-      return std::all_of(choices.fitting.begin(), choices.fitting.end(),
-                         [&](std::uint32_t chosen) { return ((chosen >> (open - choices.open.begin()) & 1U) != 0) == counted; });
+      return std::ranges::all_of(choices.fitting,
+                                 [&](std::uint32_t chosen) { return ((chosen >> (open - choices.open.begin()) & 1U) != 0) == counted; });
     };
     for (const Choices* choices : {&in, &out}) {
       for (const OpId op : choices->open) {

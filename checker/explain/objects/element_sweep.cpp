@@ -9,6 +9,7 @@
 #include <array>
 #include <bit>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <tuple>
@@ -53,13 +54,13 @@ class ElementSweep {
       }
     }
     for (std::uint64_t* mask : {&open_, reads_.data(), &reads_[1], updates_.data(), &updates_[1]}) *mask &= ~bit;
-    std::sort(kept.begin(), kept.end());
+    std::ranges::sort(kept, std::less());
     states_.clear();
     for (const State& state : kept) {
       const auto needs_fewer = [&](const State& other) {
         return other.present == state.present && other.done == state.done && other.used[1] <= state.used[1];
       };
-      if (std::none_of(states_.begin(), states_.end(), needs_fewer)) states_.push_back(state);
+      if (std::ranges::none_of(states_, needs_fewer)) states_.push_back(state);
     }
     return todo.empty();
   }
@@ -104,7 +105,7 @@ OpId first_wrong_read(const History& history, std::span<const Presence> operatio
     events.emplace_back(history.call(op), false, i);
     if (history.status(op) == Status::ok) events.emplace_back(settled(history, op), true, i);
   }
-  std::sort(events.begin(), events.end());
+  std::ranges::sort(events);
   ElementSweep sweep;
   for (const auto& [time, response, number] : events) {
     stop_if_spent(&budget);

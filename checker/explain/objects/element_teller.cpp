@@ -29,7 +29,7 @@ ElementTeller::ElementTeller(const ViolatedKey& key)
   }
   for (const auto& [id, some] : updates) elements_.emplace_hint(elements_.end(), id, element_of(some));
   const auto returned_earlier = [&](OpId a, OpId b) { return history_.timed() && history_.response(a) < history_.response(b); };
-  std::stable_sort(reads_.begin(), reads_.end(), returned_earlier);
+  std::ranges::stable_sort(reads_, returned_earlier);
 }
 
 /// An empty append to a text does not count.
@@ -65,8 +65,7 @@ std::vector<ValueId> ElementTeller::elements_of(OpId read) const {
 }
 
 OpId ElementTeller::put_after(OpId update, std::span<const ValueId> shown) const {
-  const auto later =
-      std::find_if(shown.begin(), shown.end(), [&](ValueId id) { return only_put(id) != kNoOp && before(update, only_put(id)); });
+  const auto later = std::ranges::find_if(shown, [&](ValueId id) { return only_put(id) != kNoOp && before(update, only_put(id)); });
   return later == shown.end() ? kNoOp : only_put(*later);
 }
 
@@ -168,7 +167,7 @@ Story ElementTeller::missed(const Miss& miss) const {
       lacking.push_back(read);
     }
   }
-  const auto own = std::find(lacking.begin(), lacking.end(), miss.read);
+  const auto own = std::ranges::find(lacking, miss.read);
   const bool for_good = own != lacking.end() && (lacking.size() > 1 || (seen == kNoOp && miss.later != kNoOp));
   if (!eventual && !for_good) return stale(miss);
   if (eventual && seen != kNoOp && own != lacking.end() && !miss.repeated &&
@@ -182,7 +181,7 @@ Story ElementTeller::missed(const Miss& miss) const {
   Miss first = miss;
   if (!eventual && before(miss.update, miss.read)) first.read = lacking.front();
   if (first.read != miss.read) first.later = kNoOp;
-  const auto position = std::find(lacking.begin(), lacking.end(), first.read) - lacking.begin();
+  const auto position = std::ranges::find(lacking, first.read) - lacking.begin();
   Story told = lost(first, std::span(lacking).subspan(static_cast<std::size_t>(position) + 1));
   if (before(miss.update, miss.read))
     prove(told, miss.update, miss.read, Relation::anti_dependency, "the read does not show " + label(value(miss.update)));

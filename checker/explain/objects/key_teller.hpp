@@ -54,7 +54,7 @@ class KeyTeller {
   [[nodiscard]] bool failed(OpId op) const { return history_.status(op) == Status::fail; }
   [[nodiscard]] bool before(OpId a, OpId b) const { return order_.before(a, b); }
   [[nodiscard]] bool real_time() const { return order_.by_time(); }
-  [[nodiscard]] bool in_core(OpId op) const { return std::binary_search(core_.begin(), core_.end(), op); }
+  [[nodiscard]] bool in_core(OpId op) const { return std::ranges::binary_search(core_, op); }
   [[nodiscard]] std::vector<OpId> of_key(const auto& property) const {
     stop_if_spent(&budget_);
     std::vector<OpId> chosen;

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 #include <unordered_map>
 
 #include "checker/engines/elements.hpp"
@@ -81,7 +82,7 @@ class ListTeller : ElementTeller {
   /// An acknowledged write between `base` and the read, or kNoOp.
   [[nodiscard]] OpId overwriter(OpId base, OpId read) const {
     const std::span<const OpId> writes = last_few(writes_.before(read));
-    const auto found = std::find_if(writes.rbegin(), writes.rend(), [&](OpId write) { return after_base(base, write); });
+    const auto found = std::ranges::find_if(std::views::reverse(writes), [&](OpId write) { return after_base(base, write); });
     return found == writes.rend() ? kNoOp : *found;
   }
 
@@ -116,7 +117,7 @@ class ListTeller : ElementTeller {
       }
     }
     // An old text is likelier than a piece from the future.
-    if (overwritten_has_sources && std::none_of(cuts.begin(), cuts.end(), [&](const Cut& cut) { return has_sources(cut); })) cuts.clear();
+    if (overwritten_has_sources && std::ranges::none_of(cuts, [&](const Cut& cut) { return has_sources(cut); })) cuts.clear();
     if (!cuts.empty()) return {.cuts = std::move(cuts)};
     if (overwritten) {
       const OpId write = overwriter(overwritten->base, read);
@@ -131,7 +132,7 @@ class ListTeller : ElementTeller {
 
   /// Whether each piece has an append, perhaps a failed one, that did not come after the read.
   [[nodiscard]] bool has_sources(const Cut& cut) const {
-    return std::all_of(cut.elements.begin(), cut.elements.end(), [&](ValueId id) {
+    return std::ranges::all_of(cut.elements, [&](ValueId id) {
       const Timeline& puts = element(id).puts;
       return puts.not_after(cut.read) > 0 || (!puts.failed().empty() && !before(cut.read, puts.failed().front()));
     });
@@ -140,7 +141,7 @@ class ListTeller : ElementTeller {
   /// A part of a text that is no whole piece: a torn append, or something foreign.
   [[nodiscard]] Story no_piece(OpId read, std::string_view part) const {
     const std::span<const OpId> puts = puts_.by_begin();
-    const auto torn = std::find_if(puts.rbegin(), puts.rend(), [&](OpId put) {
+    const auto torn = std::ranges::find_if(std::views::reverse(puts), [&](OpId put) {
       return !before(read, put) && (string_of(value(put)).starts_with(part) || string_of(value(put)).ends_with(part));
     });
     const Value shown{std::string(part)};
@@ -171,7 +172,7 @@ class ListTeller : ElementTeller {
     if (!told && (!may_fork() || demands(Visibility::session_then_read))) told = misplaced(cut);
     const std::optional<Miss> miss = told ? std::nullopt : missing(cut, counts);
     const auto repeats = [&](ValueId id) { return element(id).puts.size() + element(id).puts.failed().size() > 1; };
-    const bool repeated = (miss && miss->repeated) || std::any_of(cut.elements.begin(), cut.elements.end(), repeats);
+    const bool repeated = (miss && miss->repeated) || std::ranges::any_of(cut.elements, repeats);
     if (repeated && real_time() && model_.change != Change::settled && (told || miss || core_reads_.size() <= kMatchedMax)) {
       if (std::optional<Story> likelier = one_mistake(cut, counts)) return likelier;
     }
@@ -246,7 +247,7 @@ class ListTeller : ElementTeller {
   /// Whether the read has the value of the append anywhere, also as a part of other pieces.
   [[nodiscard]] bool has_value(const Cut& cut, OpId append) const {
     if (is_text()) return string_of(value(cut.read)).contains(string_of(value(append)));
-    return std::find(cut.elements.begin(), cut.elements.end(), value(append)) != cut.elements.end();
+    return std::ranges::contains(cut.elements, value(append));
   }
 
   // ---- Repeated values
@@ -269,7 +270,7 @@ class ListTeller : ElementTeller {
     if (misfit_of(cut, {.place = misfit->place})) return std::nullopt;
     const std::string seen = finds(cut.read, label(id)) + " at a position that no append can explain; most likely ";
     const std::span<const OpId> refused = element(id).puts.failed();
-    const auto dirty = std::find_if(refused.rbegin(), refused.rend(), [&](OpId append) {
+    const auto dirty = std::ranges::find_if(std::views::reverse(refused), [&](OpId append) {
       return !before(cut.read, append) && (overdue == kNoOp || !before(overdue, append));
     });
     if (dirty != refused.rend() && (misfit->twin == kNoOp || history_.response(*dirty) >= history_.call(misfit->twin))) {
@@ -293,13 +294,13 @@ class ListTeller : ElementTeller {
     const Miss miss{.read = cut.read, .update = append, .later = put_after(append, cut.elements), .repeated = has_value(cut, append)};
     if (!miss.repeated && only_put(value(append)) != kNoOp) return missed(miss);
     std::vector<OpId> others;
-    std::copy_if(reads_.begin(), reads_.end(), std::back_inserter(others), [&](OpId read) {
+    std::ranges::copy_if(reads_, std::back_inserter(others), [&](OpId read) {
       return read != cut.read && before(append, read) && (continues(read, cut.read) || continues(cut.read, read));
     });
     if (others.empty()) return miss.later == kNoOp ? stale(miss) : lost(miss, {});
     const auto same_gap = [&](OpId read, const LeftOut& left_out) {
       const std::vector<Cut> cuts = parse(read).cuts;
-      return std::any_of(cuts.begin(), cuts.end(), [&](const Cut& other) {
+      return std::ranges::any_of(cuts, [&](const Cut& other) {
         if (other.base != cut.base) return false;
         const std::optional<Misfit> gap = misfit_of(other, left_out);
         return gap ? gap->overdue != kNoOp && value(gap->overdue) == value(append) : left_out.append != kNoOp;
@@ -329,21 +330,20 @@ class ListTeller : ElementTeller {
       std::optional<Story> its = parsed.fault ? parsed.fault : against_updates(parsed.cuts);
       return its && its->anomaly == told.anomaly ? its : std::nullopt;
     };
-    std::vector<OpId> earlier(reads_.begin(), std::find(reads_.begin(), reads_.end(), told.blamed) + 1);
+    std::vector<OpId> earlier(reads_.begin(), std::ranges::find(reads_, told.blamed) + 1);
     std::erase_if(earlier, [&](OpId read) { return !continues(told.blamed, read); });
     std::vector<OpId> by_length = earlier;
-    std::stable_sort(by_length.begin(), by_length.end(), [&](OpId a, OpId b) { return length(a) < length(b); });
-    const auto shortest = std::partition_point(by_length.begin(), by_length.end(), [&](OpId read) { return !story_of(read); });
+    std::ranges::stable_sort(by_length, [&](OpId a, OpId b) { return length(a) < length(b); });
+    const auto shortest = std::ranges::partition_point(by_length, [&](OpId read) { return !story_of(read); });
     if (shortest == by_length.end()) return told;
-    return story_of(*std::find_if(earlier.begin(), earlier.end(), [&](OpId read) { return length(read) >= length(*shortest); }))
-        .value_or(told);
+    return story_of(*std::ranges::find_if(earlier, [&](OpId read) { return length(read) >= length(*shortest); })).value_or(told);
   }
 
   [[nodiscard]] std::optional<Story> between_reads(const std::map<OpId, Cut>& cuts) const {
     std::map<OpId, const Cut*> longest;  // by base
     for (const auto& [read, cut] : cuts) {
       const Cut*& other = longest.try_emplace(cut.base, &cut).first->second;
-      const auto [left, right] = std::mismatch(other->elements.begin(), other->elements.end(), cut.elements.begin(), cut.elements.end());
+      const auto [left, right] = std::ranges::mismatch(other->elements, cut.elements);
       if (left != other->elements.end() && right != cut.elements.end()) {
         if (may_fork()) return std::nullopt;
         return forked(*other, cut, static_cast<std::size_t>(right - cut.elements.begin()));

@@ -26,7 +26,7 @@ class MutexTeller : public KeyTeller {
     const auto told_in_core = [&](const Fault& fault) {
       return in_core(fault.op) && (kind(fault.op) == Kind::release || in_core(fault.other));
     };
-    const Fault fault = *std::min_element(faults.begin(), faults.end(), [&](const Fault& a, const Fault& b) {
+    const Fault fault = *std::ranges::min_element(faults, [&](const Fault& a, const Fault& b) {
       return told_in_core(a) != told_in_core(b) ? told_in_core(a) : earlier_in_program(history_, a.op, b.op);
     });
     if (!fault.counts.empty()) return once_too_often(fault);
@@ -62,8 +62,8 @@ class MutexTeller : public KeyTeller {
       const std::span<const OpId> earlier = releases.before(op);
       if (ok(op) && earlier.size() >= acquires.not_after(op)) faults.push_back({op, earlier.empty() ? kNoOp : earlier.back()});
     }
-    const auto first = std::min_element(faults.begin(), faults.end(),
-                                        [&](const Fault& a, const Fault& b) { return earlier_in_program(history_, a.op, b.op); });
+    const auto first =
+        std::ranges::min_element(faults, [&](const Fault& a, const Fault& b) { return earlier_in_program(history_, a.op, b.op); });
     for (std::size_t i = 0; i < acquires.size(); ++i) {
       const OpId op = acquires.by_end()[i];
       if (!ok(op) || (first != faults.end() && !earlier_in_program(history_, op, first->op))) break;
@@ -86,7 +86,7 @@ class MutexTeller : public KeyTeller {
   /// Under session order only two holds without an end exclude each other.
   void find_overlaps(std::vector<Hold> holds, std::vector<Fault>& faults) const {
     if (!real_time()) std::erase_if(holds, [](const Hold& hold) { return hold.release != kNoOp; });
-    std::stable_sort(holds.begin(), holds.end(), [&](const Hold& a, const Hold& b) {
+    std::ranges::stable_sort(holds, [&](const Hold& a, const Hold& b) {
       return real_time() ? settled(history_, a.acquire) < settled(history_, b.acquire) : earlier_in_program(history_, a.acquire, b.acquire);
     });
     const auto until = [&](const Hold& hold) { return hold.release == kNoOp ? kNever : history_.call(hold.release); };

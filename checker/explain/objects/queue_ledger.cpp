@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 #include <unordered_map>
 #include <utility>
 
@@ -57,7 +58,7 @@ OpId QueueLedger::first_surplus(const Copies& copies) const {
     if (rank > copies.puts.not_after(takes[i])) return takes[i];
   }
   if (takes.size() <= copies.puts.size()) return kNoOp;
-  return *std::max_element(takes.begin(), takes.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
+  return *std::ranges::max_element(takes, [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
 }
 
 OpId QueueLedger::first_surplus() const {
@@ -203,7 +204,7 @@ std::vector<OpId> QueueLedger::unbroken_run() const {
 bool QueueLedger::left_behind(OpId put) const {
   const Copies& of = copies(put);
   const std::span<const OpId> takes = takes_.by_end();
-  return std::any_of(takes.rbegin(), takes.rend(), [&](OpId take) {
+  return std::ranges::any_of(std::views::reverse(takes), [&](OpId take) {
     const OpId limit = horizon(take);
     return limit != kNoOp && of.puts.before(limit).size() > of.takes.size();
   });

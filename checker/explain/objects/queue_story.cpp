@@ -17,9 +17,8 @@ class QueueTeller : public KeyTeller {
 
   [[nodiscard]] std::optional<Story> story() const {
     const std::vector<OpId> core = of_key([&](OpId op) { return in_core(op); });
-    const bool repeats = std::any_of(core.begin(), core.end(), [&](OpId op) {
-      return (kind(op) == Kind::enqueue || kind(op) == Kind::push) && whole_.copies(op).puts.size() > 1;
-    });
+    const bool repeats = std::ranges::any_of(
+        core, [&](OpId op) { return (kind(op) == Kind::enqueue || kind(op) == Kind::push) && whole_.copies(op).puts.size() > 1; });
     if (core.size() > kSmallCoreMax || repeats) return story_by(whole_);
     const QueueLedger small(order_, core, budget_);
     std::optional<Story> story = story_by(small);
@@ -139,7 +138,7 @@ class QueueTeller : public KeyTeller {
     if (skip.taken_later) return false;
     const std::span<const OpId> later = whole_.takes().after(skip.take);
     const auto empties = [&](OpId take) { return value(take) == kNull || history_.marked_final(take); };
-    if (later.size() < kLaterTakesOfALoss && !empties(skip.take) && std::none_of(later.begin(), later.end(), empties)) return false;
+    if (later.size() < kLaterTakesOfALoss && !empties(skip.take) && std::ranges::none_of(later, empties)) return false;
     return (!queue() && whole_.copies(skip.skipped).takes.size() == 0 && !later.empty()) || whole_.left_behind(skip.skipped);
   }
 
@@ -227,7 +226,7 @@ class QueueTeller : public KeyTeller {
     if (run.size() < 2) return std::nullopt;
     const auto take_of = [&](OpId put) { return ledger.copies(put).takes.size() == 0 ? kNoOp : ledger.copies(put).takes.by_end().front(); };
     const auto outlasted = [&](OpId take) {
-      return std::any_of(run.begin(), run.end(), [&](OpId put) { return take_of(put) == kNoOp || before(take, take_of(put)); });
+      return std::ranges::any_of(run, [&](OpId put) { return take_of(put) == kNoOp || before(take, take_of(put)); });
     };
     std::vector<std::string> names, steps;
     for (const OpId put : run) {
@@ -258,7 +257,7 @@ class QueueTeller : public KeyTeller {
       bottoms.push_back(text(value(put)));
     }
     const auto leaves = [&](OpId put) { return take_of(put) == kNoOp ? kNever : history_.call(take_of(put)); };
-    const OpId top = *std::max_element(run.begin(), run.end(), [&](OpId a, OpId b) { return leaves(a) < leaves(b); });
+    const OpId top = *std::ranges::max_element(run, [&](OpId a, OpId b) { return leaves(a) < leaves(b); });
     const std::string stayed = text(value(top));
     std::string rest =
         take_of(top) == kNoOp ? ", but " + stayed + " was never popped." : " before " + stayed + " was popped" + place(take_of(top)) + ".";

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 
 #include "checker/engines/elements.hpp"
 #include "checker/explain/objects/element_sweep.hpp"
@@ -55,7 +56,7 @@ class SetTeller : ElementTeller {
     stop_if_spent(&budget_);
     if (kind(read) == Kind::contains) return std::vector<ValueId>(history_.success(read) ? 1 : 0, value(read));
     std::vector<ValueId> found = elements_of(read);
-    std::sort(found.begin(), found.end());
+    std::ranges::sort(found);
     return found;
   }
 
@@ -72,7 +73,7 @@ class SetTeller : ElementTeller {
     const std::vector<ValueId> found = found_by(read);
     const bool whole = kind(read) == Kind::read;
     if (whole && found.size() < shown_by(history_, read).size()) return Fault{foreign(read, shown_by(history_, read)[found.size()])};
-    if (const auto twice = std::adjacent_find(found.begin(), found.end()); twice != found.end()) {
+    if (const auto twice = std::ranges::adjacent_find(found); twice != found.end()) {
       return Fault{doubled(read, *twice, static_cast<std::size_t>(std::count(twice, found.end(), *twice)))};
     }
     for (const ValueId id : found) {
@@ -82,7 +83,7 @@ class SetTeller : ElementTeller {
     }
     OpId add = kNoOp;  // the earliest that is missing; one in the core is preferred
     const auto look_for = [&](ValueId id, const Element& it) {
-      const OpId other = std::binary_search(found.begin(), found.end(), id) ? kNoOp : in_force(it.puts, it.removes, read);
+      const OpId other = std::ranges::binary_search(found, id) ? kNoOp : in_force(it.puts, it.removes, read);
       if (other != kNoOp && (add == kNoOp || (in_core(other) != in_core(add) ? in_core(other) : before(other, add)))) add = other;
     };
     if (whole) {
@@ -108,10 +109,10 @@ class SetTeller : ElementTeller {
   [[nodiscard]] std::optional<Fault> against_read(OpId earlier, OpId read) const {
     const std::vector<ValueId> old = found_by(earlier), now = found_by(read);
     std::vector<ValueId> changed;
-    std::set_symmetric_difference(old.begin(), old.end(), now.begin(), now.end(), std::back_inserter(changed));
+    std::ranges::set_symmetric_difference(old, now, std::back_inserter(changed));
     for (const ValueId id : changed) {
       if (!asks_for(earlier, id) || !asks_for(read, id)) continue;
-      const bool vanished = std::binary_search(old.begin(), old.end(), id);
+      const bool vanished = std::ranges::binary_search(old, id);
       if (!(vanished ? element(id).removes : element(id).puts).none_between(earlier, read)) continue;
       Story told = vanished ? went_back(earlier, read, id) : came_back(earlier, read, id);
       if (!vanished) told.remarks = {"No operation can have added the element between the two reads."};
@@ -147,13 +148,13 @@ class SetTeller : ElementTeller {
     }
     if (std::optional<Story> told = present ? dirty(read, id) : std::nullopt) return told;
     const auto other =
-        std::find_if(reads.rbegin(), reads.rend(), [&](Presence one) { return one.present != present && before(one.op, read); });
+        std::ranges::find_if(std::views::reverse(reads), [&](Presence one) { return one.present != present && before(one.op, read); });
     const OpId earlier = other == reads.rend() ? kNoOp : other->op;
     if (earlier != kNoOp && wrong_without(earlier) == kNoOp) {
       if (std::optional<Story> told = present ? std::nullopt : dirty(earlier, id)) return told;
       if (const OpId update = likely_missed(earlier, id); update != kNoOp) return behind(earlier, id, update, kNoOp);
     }
-    if (certain != nullptr && std::find(certain->shown.begin(), certain->shown.end(), read) != certain->shown.end()) return std::nullopt;
+    if (certain != nullptr && std::ranges::contains(certain->shown, read)) return std::nullopt;
     return behind(read, id, missed_updates.empty() ? kNoOp : missed_updates.back(), earlier);
   }
 
@@ -168,16 +169,16 @@ class SetTeller : ElementTeller {
       const bool old_timeout = history_.status(op) == Status::unknown && history_.call(op) < history_.call(updates.back());
       return old_timeout || before(op, updates.back()) || before(read, op);
     };
-    return std::all_of(opposite.begin(), opposite.end(), out_of_the_way) ? updates.back() : kNoOp;
+    return std::ranges::all_of(opposite, out_of_the_way) ? updates.back() : kNoOp;
   }
 
   /// A read that shows the element right after a failed add of it: no acknowledged add of any element lies between the two.
   [[nodiscard]] std::optional<Story> dirty(OpId read, ValueId id) const {
     const std::span<const OpId> refused = element(id).puts.failed();
-    const auto add = std::find_if(refused.rbegin(), refused.rend(), [&](OpId op) { return !before(read, op); });
+    const auto add = std::ranges::find_if(std::views::reverse(refused), [&](OpId op) { return !before(read, op); });
     if (add == refused.rend()) return std::nullopt;
     const std::span<const OpId> adds = last_few(puts_.before(read));
-    if (std::any_of(adds.begin(), adds.end(), [&](OpId op) { return history_.response(*add) < history_.call(op); })) return std::nullopt;
+    if (std::ranges::any_of(adds, [&](OpId op) { return history_.response(*add) < history_.call(op); })) return std::nullopt;
     return make_story(Anomaly::aborted_read, finds(read, label(id)) + ", most likely from " + short_name(*add) + ", which failed", read,
                       {*add, read});
   }

@@ -39,7 +39,7 @@ TextPieces::Split TextPieces::split(std::string_view text) const {
   }
   split.ways = prefixes.back().ways;
   for (std::size_t at = text.size(); split.ways == 1 && at > 0; at = prefixes[at].last_begins) split.pieces.push_back(prefixes[at].last);
-  std::reverse(split.pieces.begin(), split.pieces.end());
+  std::ranges::reverse(split.pieces);
   return split;
 }
 

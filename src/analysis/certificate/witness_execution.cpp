@@ -72,8 +72,7 @@ std::optional<Sources> sources_among(const Facts& facts, const std::vector<bool>
 }
 
 void add_order(const Facts& facts, Index view, const std::vector<Index>& order, Execution& execution) {
-  std::copy_if(order.begin(), order.end(), std::back_inserter(execution.orders.emplace_back()),
-               [&](Index u) { return facts.ordered(view, u); });
+  std::ranges::copy_if(order, std::back_inserter(execution.orders.emplace_back()), [&](Index u) { return facts.ordered(view, u); });
 }
 
 /// From the witness of a model in which everyone agrees on one order.

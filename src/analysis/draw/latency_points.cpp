@@ -28,7 +28,7 @@ Chart latency_points(const History& history, Time origin) {
         .points.emplace_back(static_cast<double>(history.call(op)) - static_cast<double>(origin),
                              has_ended ? static_cast<double>(latency_of(history, op)) : std::numeric_limits<double>::infinity());
   }
-  for (Series& series : chart.series) std::sort(series.points.begin(), series.points.end());
+  for (Series& series : chart.series) std::ranges::sort(series.points);
   return chart;
 }
 

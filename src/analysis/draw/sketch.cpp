@@ -52,7 +52,7 @@ std::vector<std::string> elements_of(const History& history) {
 std::string signs_of(const History& history) {
   std::vector<std::string> signs;
   const auto add = [&](const std::string& sign) {
-    if (std::find(signs.begin(), signs.end(), sign) == signs.end()) signs.push_back(sign);
+    if (!std::ranges::contains(signs, sign)) signs.push_back(sign);
   };
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);

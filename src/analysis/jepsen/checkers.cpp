@@ -100,7 +100,7 @@ std::map<std::vector<Value>, std::vector<GroupRead>> reads_by_group(const Checke
   for (const Recorded& operation : input.log.operations) {
     if (operation.outcome != Outcome::ok) continue;
     const Value::Array steps = micro_operations(input.value(operation.answered), operation.line_completed);
-    if (std::any_of(steps.begin(), steps.end(), [](const Value& step) { return step.as_array()->front() != Value("r"); })) continue;
+    if (std::ranges::any_of(steps, [](const Value& step) { return step.as_array()->front() != Value("r"); })) continue;
     std::map<Value, Value> found;
     for (const Value& step : steps) found[(*step.as_array())[1]] = step.as_array()->back();
     if (found.size() != input.group_size) {
@@ -145,7 +145,7 @@ std::vector<const Recorded*> CheckerInput::ok_reads() const {
   for (const Recorded& operation : log.operations) {
     if (operation.outcome == Outcome::ok && is(operation, "read")) reads.push_back(&operation);
   }
-  std::sort(reads.begin(), reads.end(), [](const Recorded* a, const Recorded* b) { return a->returned_at < b->returned_at; });
+  std::ranges::sort(reads, [](const Recorded* a, const Recorded* b) { return a->returned_at < b->returned_at; });
   return reads;
 }
 
@@ -237,7 +237,7 @@ CheckerResult check_long_fork(const CheckerInput& input) {
     return Value::object({{"line", std::int64_t{read.operation->line_completed}}, {"value", input.value(read.operation->answered)}});
   };
   for (auto& [keys, reads] : reads_by_group(input)) {
-    std::stable_sort(reads.begin(), reads.end(), [](const GroupRead& a, const GroupRead& b) { return a.seen < b.seen; });
+    std::ranges::stable_sort(reads, [](const GroupRead& a, const GroupRead& b) { return a.seen < b.seen; });
     for (const GroupRead& read : reads) {
       ++count;
       if (read.seen == 0) ++early;

@@ -11,7 +11,7 @@ namespace {
 
 ElleModel elle_model(std::string_view name) {
   const std::vector<ElleModel> all = elle_models();
-  return *std::find_if(all.begin(), all.end(), [&](const ElleModel& model) { return model.name == name; });
+  return *std::ranges::find_if(all, [&](const ElleModel& model) { return model.name == name; });
 }
 
 const Counterexample* counterexample_of(const Judgement& judgement, const Model& row) {
@@ -59,7 +59,7 @@ bool forbids_g_single(const ElleModel& model) {
   // Adya 1999 for PL-2+ and what implies it; Cerone and Gotsman 2016 for parallel snapshot isolation.
   static constexpr std::array<std::string_view, 7> kNames{"consistent-view",     "PL-2+", "forward-consistent-view",    "PL-FCV",
                                                           "update-serializable", "PL-3U", "parallel-snapshot-isolation"};
-  return std::find(kNames.begin(), kNames.end(), model.name) != kNames.end();
+  return std::ranges::contains(kNames, model.name);
 }
 
 std::optional<Judgement> find_g_single(const JudgeElleModel& judge) {
@@ -76,7 +76,7 @@ std::optional<Judgement> find_g_single(const JudgeElleModel& judge) {
   const auto is_certain = [&](const Edge& edge) {
     return edge.relation != Relation::write_order || is_read_somewhere(judgement.history(), edge.from);
   };
-  if (!std::all_of(found->cycle.begin(), found->cycle.end(), is_certain)) return std::nullopt;
+  if (!std::ranges::all_of(found->cycle, is_certain)) return std::nullopt;
   return judgement;
 }
 
@@ -89,7 +89,7 @@ std::set<std::string> elle_anomaly_types(std::span<const ElleModel> asked, const
       const Model* const row = model.violated_with;
       return row != nullptr && row != &kReadUncommitted && *row != *level.violated_with && implies(*row, *level.violated_with);
     };
-    if (std::any_of(asked.begin(), asked.end(), is_stronger)) levels.push_back(level);
+    if (std::ranges::any_of(asked, is_stronger)) levels.push_back(level);
   }
 
   std::set<std::string> names;
@@ -105,8 +105,8 @@ std::set<std::string> elle_anomaly_types(std::span<const ElleModel> asked, const
     if (verdict != nullptr && verdict->counterexample) add_names(*verdict->counterexample, names);
     if (verdict == nullptr || verdict->answer == Answer::unknown) names.insert("cycle-search-timeout");
   }
-  if (std::any_of(asked.begin(), asked.end(), forbids_lost_updates) && has_lost_update(known.history())) names.insert("lost-update");
-  if (std::any_of(asked.begin(), asked.end(), forbids_g_single) && find_g_single(judge)) names.insert("G-single-item");
+  if (std::ranges::any_of(asked, forbids_lost_updates) && has_lost_update(known.history())) names.insert("lost-update");
+  if (std::ranges::any_of(asked, forbids_g_single) && find_g_single(judge)) names.insert("G-single-item");
   return names;
 }
 

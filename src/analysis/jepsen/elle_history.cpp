@@ -80,7 +80,7 @@ History with_implied(const History& history, const std::vector<ImpliedOperation>
   if (history.timed() && like.status == Status::ok) like.response = like.call;
   for (const ImpliedOperation& one : implied) {
     std::string name = like.kind == Kind::read ? describe(history, history.process(one.cause)) : "implied";
-    std::replace(name.begin(), name.end(), ' ', '_');  // or it is printed in quotes
+    std::ranges::replace(name, ' ', '_');  // or it is printed in quotes
     while (index(like.process = builder.process(Value(name))) < history.process_count()) name += '+';
     like.key = builder.key(history.key_name(history.key(one.cause)));
     like.value = builder.value(one.value);
@@ -126,8 +126,8 @@ std::span<const Value> list_read_by(const History& history, OpId op) {
 
 bool has_duplicates(std::span<const Value> list) {
   Value::Array sorted(list.data(), list.data() + list.size());
-  std::sort(sorted.begin(), sorted.end());
-  return std::adjacent_find(sorted.begin(), sorted.end()) != sorted.end();
+  std::ranges::sort(sorted);
+  return std::ranges::adjacent_find(sorted) != sorted.end();
 }
 
 bool depend_on_data(const History& history) {
@@ -154,7 +154,7 @@ bool ordered_by_sessions(const History& history) {
     const OpId op = id_at<OpId>(i);
     if (history.status(op) == Status::ok) transactions[index(history.process(op))].add(history.transaction(op));
   }
-  return std::any_of(transactions.begin(), transactions.end(), [](const Touched& touched) { return touched.several; });
+  return std::ranges::any_of(transactions, [](const Touched& touched) { return touched.several; });
 }
 
 bool ordered_by_real_time(const History& history) {
@@ -193,7 +193,7 @@ History with_unseen_writes(History registers) {
   if (lone_reads.empty()) return registers;
   std::vector<OpId> kept;
   for (std::size_t i = 0; i < registers.size(); ++i) {
-    if (!std::binary_search(lone_reads.begin(), lone_reads.end(), id_at<OpId>(i))) kept.push_back(id_at<OpId>(i));
+    if (!std::ranges::binary_search(lone_reads, id_at<OpId>(i))) kept.push_back(id_at<OpId>(i));
   }
   return sub_history(registers, kept).history;
 }
@@ -214,8 +214,7 @@ bool appends_twice(const History& history) {
   if (history.object() != Object::list) return false;
   std::unordered_set<std::uint64_t> appended;
   const std::vector<OpId> appends = possible_writes(history);
-  return !std::all_of(appends.begin(), appends.end(),
-                      [&](OpId op) { return appended.insert(packed(history.key(op), history.value(op))).second; });
+  return !std::ranges::all_of(appends, [&](OpId op) { return appended.insert(packed(history.key(op), history.value(op))).second; });
 }
 
 History write_orders_alone(const History& history) {
@@ -226,7 +225,7 @@ History write_orders_alone(const History& history) {
     const std::span<const Value> list = list_read_by(history, op);
     if (has_duplicates(list)) {
       std::erase_if(writes, [&](OpId write) { return history.key(write) != history.key(op); });
-      writes.insert(std::lower_bound(writes.begin(), writes.end(), op), op);
+      writes.insert(std::ranges::lower_bound(writes, op), op);
       return sub_history(history, writes).history;
     }
     OpId& best = longest[index(history.key(op))];

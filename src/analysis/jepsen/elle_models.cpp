@@ -63,9 +63,7 @@ constexpr std::string_view kWithoutLostUpdates[] = {"cursor-stability",        "
 
 }  // namespace
 
-bool forbids_lost_updates(const ElleModel& model) {
-  return std::find(std::begin(kWithoutLostUpdates), std::end(kWithoutLostUpdates), model.name) != std::end(kWithoutLostUpdates);
-}
+bool forbids_lost_updates(const ElleModel& model) { return std::ranges::contains(kWithoutLostUpdates, model.name); }
 
 std::vector<ElleModel> elle_models() {
   std::vector<ElleModel> all(std::begin(kMeantByElle), std::end(kMeantByElle));
@@ -78,7 +76,7 @@ std::vector<ElleModel> elle_models() {
 
 std::vector<ElleModel> without_implied_weakest(std::vector<ElleModel> models) {
   const auto is_weakest = [](const ElleModel& model) { return model.holds_with == &kReadUncommitted; };
-  if (!std::all_of(models.begin(), models.end(), is_weakest)) std::erase_if(models, is_weakest);
+  if (!std::ranges::all_of(models, is_weakest)) std::erase_if(models, is_weakest);
   return models;
 }
 
@@ -86,20 +84,20 @@ std::vector<const Model*> rows_of(std::span<const ElleModel> models) {
   std::vector<const Model*> rows;
   for (const ElleModel& model : models) {
     for (const Model* row : {model.holds_with, model.violated_with}) {
-      if (row != nullptr && std::find(rows.begin(), rows.end(), row) == rows.end()) rows.push_back(row);
+      if (row != nullptr && !std::ranges::contains(rows, row)) rows.push_back(row);
     }
   }
   return rows;
 }
 
 bool below_snapshots(std::span<const Model* const> rows) {
-  return std::none_of(rows.begin(), rows.end(), [](const Model* row) { return implies(*row, kAdyaSnapshotIsolation); });
+  return std::ranges::none_of(rows, [](const Model* row) { return implies(*row, kAdyaSnapshotIsolation); });
 }
 
 Answer answer_by_rows(const ElleModel& model, std::span<const Verdict> verdicts) {
   const auto answers = [&](const Model* row, Answer answer) {
-    return row != nullptr && std::any_of(verdicts.begin(), verdicts.end(),
-                                         [&](const Verdict& verdict) { return *verdict.model == *row && verdict.answer == answer; });
+    return row != nullptr &&
+           std::ranges::any_of(verdicts, [&](const Verdict& verdict) { return *verdict.model == *row && verdict.answer == answer; });
   };
   if (answers(model.violated_with, Answer::violated)) return Answer::violated;
   return answers(model.holds_with, Answer::satisfied) ? Answer::satisfied : Answer::unknown;

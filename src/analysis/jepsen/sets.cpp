@@ -71,7 +71,7 @@ class SetElements {
 };
 
 Value::Array sorted_elements(Value::Array elements) {
-  std::sort(elements.begin(), elements.end());
+  std::ranges::sort(elements);
   return elements;
 }
 
@@ -143,10 +143,9 @@ void follow_adds(const CheckerInput& input, SetElements<ElementTimeline>& elemen
 void follow_reads(const CheckerInput& input, SetElements<ElementTimeline>& elements) {
   std::vector<std::size_t> never_missed, still_shown;  // the earliest add is at the back of the first
   for (std::size_t i = 0; i < elements.size(); ++i) never_missed.push_back(i);
-  std::sort(never_missed.begin(), never_missed.end(),
-            [&](std::size_t a, std::size_t b) { return elements[a].added_at > elements[b].added_at; });
+  std::ranges::sort(never_missed, [&](std::size_t a, std::size_t b) { return elements[a].added_at > elements[b].added_at; });
   std::vector<const Recorded*> reads = input.ok_reads();
-  std::sort(reads.begin(), reads.end(), [](const Recorded* a, const Recorded* b) { return a->called_at > b->called_at; });
+  std::ranges::sort(reads, [](const Recorded* a, const Recorded* b) { return a->called_at > b->called_at; });
   for (const Recorded* read : reads) {
     elements.each_shown(*read, [&](std::size_t i) {
       ElementTimeline& element = elements[i];
@@ -169,7 +168,7 @@ void follow_reads(const CheckerInput& input, SetElements<ElementTimeline>& eleme
 
 Value::Members latency_quantiles(std::vector<std::int64_t> latencies) {
   constexpr std::array<std::pair<const char*, std::size_t>, 5> kPercents{{{"0", 0}, {"0.5", 50}, {"0.95", 95}, {"0.99", 99}, {"1", 100}}};
-  std::sort(latencies.begin(), latencies.end());
+  std::ranges::sort(latencies);
   Value::Members quantiles;
   for (const auto& [point, percent] : kPercents)
     quantiles.emplace_back(point, latencies[std::min(latencies.size() - 1, latencies.size() * percent / 100)]);

@@ -117,8 +117,8 @@ class NearbySearch {
  public:
   NearbySearch(const History& history, const Counterexample& counterexample) : history_(history), operations_(counterexample.shown) {
     constexpr std::size_t kOperationsMax = 16;
-    std::stable_sort(operations_.begin(), operations_.end(), [&](OpId a, OpId b) { return history.call(a) > history.call(b); });
-    std::stable_partition(operations_.begin(), operations_.end(), [&](OpId op) { return op == counterexample.blamed; });
+    std::ranges::stable_sort(operations_, [&](OpId a, OpId b) { return history.call(a) > history.call(b); });
+    std::ranges::stable_partition(operations_, [&](OpId op) { return op == counterexample.blamed; });
     operations_.resize(std::min(operations_.size(), kOperationsMax));
     for (const OpId op : operations_) {
       first_ = std::min(first_, history.call(op));
@@ -136,7 +136,7 @@ class NearbySearch {
       if (all[i].end < earliest) continue;
       ranked.emplace_back(rank_by_replica(all[i]), distance(all[i], operations_.front()), all.size() - i);  // of equal ones, the later
     }
-    std::sort(ranked.begin(), ranked.end());
+    std::ranges::sort(ranked);
     std::vector<NearbyAnnotation> nearby;
     std::size_t used = 0;
     for (const auto& rank : ranked) {
@@ -144,7 +144,7 @@ class NearbySearch {
       const auto repeats = [&](const NearbyAnnotation& one) {
         return one.annotation.text == annotation.text && one.annotation.node == annotation.node;
       };
-      if (std::any_of(nearby.begin(), nearby.end(), repeats)) continue;
+      if (std::ranges::any_of(nearby, repeats)) continue;
       std::string phrase = what(annotation) + ", " + when(annotation);
       used += columns(phrase) + 2;
       if (nearby.size() == kNearbyMax || (!nearby.empty() && used > kColumnsMax)) break;
@@ -179,7 +179,7 @@ class NearbySearch {
   [[nodiscard]] int rank_by_replica(const Annotation& annotation) const {
     if (replicas_.empty()) return 1;
     if (!annotation.node.is_null() && replicas_.contains(whole_text(annotation.node))) return 0;
-    if (std::any_of(replicas_.begin(), replicas_.end(), [&](const std::string& name) { return mentions(annotation.text, name); })) return 0;
+    if (std::ranges::any_of(replicas_, [&](const std::string& name) { return mentions(annotation.text, name); })) return 0;
     return annotation.node.is_null() ? 1 : 2;
   }
 
@@ -199,7 +199,7 @@ class NearbySearch {
   /// "the read", with its line if the story has another read.
   [[nodiscard]] std::string named(OpId op) const {
     const std::string noun = noun_of(history_, op);
-    const bool alone = std::none_of(operations_.begin(), operations_.end(), [&](OpId other) {
+    const bool alone = std::ranges::none_of(operations_, [&](OpId other) {
       return history_.transaction(other) != history_.transaction(op) && noun_of(history_, other) == noun;
     });
     if (alone) return "the " + noun;
@@ -208,8 +208,8 @@ class NearbySearch {
   }
 
   [[nodiscard]] std::string when(const Annotation& annotation) const {
-    const OpId op = *std::min_element(operations_.begin(), operations_.end(),
-                                      [&](OpId a, OpId b) { return distance(annotation, a) < distance(annotation, b); });
+    const OpId op =
+        *std::ranges::min_element(operations_, [&](OpId a, OpId b) { return distance(annotation, a) < distance(annotation, b); });
     if (distance(annotation, op) == 0) {
       if (annotation.begin >= history_.call(op)) return "during " + named(op);
       return "ongoing since " + gap_text(history_, annotation.begin, history_.call(op)) + "before " + named(op);
@@ -237,7 +237,7 @@ std::vector<Annotation> lasting_annotations(const History& history) {
     steps.push_back(&annotation);
     names.insert(step_name(annotation));
   }
-  std::stable_sort(steps.begin(), steps.end(), [](const Annotation* a, const Annotation* b) { return a->begin < b->begin; });
+  std::ranges::stable_sort(steps, [](const Annotation* a, const Annotation* b) { return a->begin < b->begin; });
   std::vector<Annotation> faults;
   std::map<std::string_view, std::multimap<std::string, std::size_t>> open;  // by the step that undoes them, then by node
   for (const Annotation* step : steps) {

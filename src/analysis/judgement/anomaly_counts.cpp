@@ -30,7 +30,7 @@ std::vector<const Verdict*> counted_verdicts(const Judgement& judgement, Countin
   std::vector<const Verdict*> verdicts;
   for (const Verdict& verdict : judgement.verdicts) {
     const auto is_headline = [&](const TellingViolation& violation) { return *violation.headline == *verdict.model; };
-    const bool is_wanted = counting != Counting::explained_if_quick || std::any_of(explained.begin(), explained.end(), is_headline);
+    const bool is_wanted = counting != Counting::explained_if_quick || std::ranges::any_of(explained, is_headline);
     if (verdict.answer == Answer::violated && is_wanted) verdicts.push_back(&verdict);
   }
   return verdicts;
@@ -103,7 +103,7 @@ std::vector<ModelAnomalies> anomalies_of(const Judgement& judgement, const BaseR
 
 const ModelAnomalies* anomalies_under(const Judgement& judgement, const Model& model) {
   const auto is_of_model = [&](const ModelAnomalies& one) { return *one.list.model == model; };
-  const auto found = std::find_if(judgement.anomalies.begin(), judgement.anomalies.end(), is_of_model);
+  const auto found = std::ranges::find_if(judgement.anomalies, is_of_model);
   return found == judgement.anomalies.end() ? nullptr : &*found;
 }
 

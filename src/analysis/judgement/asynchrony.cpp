@@ -38,7 +38,7 @@ Asynchrony measure_asynchrony(const History& history, const Limits& limits, cons
   measured.least = least_staleness_or_failure(history, limits);
   std::vector<std::int64_t> times;
   for (const WriteDelay& delay : write_delays(history).value_or(std::vector<WriteDelay>())) {
-    if (std::binary_search(measured.lost_in_failovers.begin(), measured.lost_in_failovers.end(), delay.write)) continue;
+    if (std::ranges::binary_search(measured.lost_in_failovers, delay.write)) continue;
     if (delay.time > measured.slowest.time) measured.slowest = delay;
     times.push_back(delay.time);
   }
@@ -61,8 +61,7 @@ Asynchrony measure_asynchrony(const Judgement& judgement, Limits limits) {
 }
 
 const Verdict* verdict_on(const Judgement& judgement, const Model& model) {
-  const auto found =
-      std::find_if(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& verdict) { return *verdict.model == model; });
+  const auto found = std::ranges::find_if(judgement.verdicts, [&](const Verdict& verdict) { return *verdict.model == model; });
   return found == judgement.verdicts.end() ? nullptr : &*found;
 }
 

@@ -33,7 +33,7 @@ std::optional<Warning> warning_on_equal_times(const History& history, const Verd
   if (!verdict.counterexample || verdict.counterexample->operations.size() > kOperationsMax) return std::nullopt;
   if (history.transactional() || history.has_scans() || !has_a_clock(history)) return std::nullopt;
   std::vector<OpId> operations = verdict.counterexample->operations;
-  std::sort(operations.begin(), operations.end());
+  std::ranges::sort(operations);
   for (const OpId a : operations) {
     for (const OpId b : operations) {
       const bool are_tied = a < b && history.process(a) == history.process(b) && history.call(a) == history.call(b) &&

@@ -84,7 +84,7 @@ void require_same_object(const JoinedFile& a, const JoinedFile& b) {
 /// the others have to be, too.
 void use_one_script(std::vector<JoinedFile>& files, const std::shared_ptr<const UserObject>& object) {
   const auto has_script = [](const JoinedFile& file) { return file.history.header().user != nullptr; };
-  if (!object || std::none_of(files.begin(), files.end(), has_script)) return;
+  if (!object || std::ranges::none_of(files, has_script)) return;
   for (JoinedFile& file : files) {
     if (has_script(file)) continue;
     HistoryOrErrors calls = native::as_calls(file.history, object);
@@ -343,7 +343,7 @@ class Joiner {
     const std::vector<std::string> settled = known.spelled_columns();
     for (const bool of_keys : {true, false}) {
       const auto settles = [&](const std::string& column) { return (known.field(column) == names::Field::key) == of_keys; };
-      if (std::any_of(settled.begin(), settled.end(), settles)) continue;
+      if (std::ranges::any_of(settled, settles)) continue;
       require_same_words(files_, of_keys);
       if (!of_keys) require_clear_empty_cells(files_);
     }
@@ -400,8 +400,8 @@ class Joiner {
   void choose_times(JoinOptions::Times said) {
     if (said == JoinOptions::Times::none) return;
     // The times of the lecture's notation are the columns of its text.
-    const auto without = std::find_if(files_.begin(), files_.end(),
-                                      [](const JoinedFile& file) { return file.format->id == "lecture" || !time_span_of(file.history); });
+    const auto without =
+        std::ranges::find_if(files_, [](const JoinedFile& file) { return file.format->id == "lecture" || !time_span_of(file.history); });
     if (without != files_.end()) {
       warnings_.push_back({"joined-without-times", without->path + " has no clock times, so the files were joined without real time"});
       return;
@@ -441,10 +441,10 @@ class Joiner {
       processes.push_back(builder.process(per_file_ ? Value(file.path + ":" + (taken ? name.to_json() + "'" : text)) : name));
     }
     std::vector<std::size_t> order(history.transaction_count());
-    std::iota(order.begin(), order.end(), std::size_t{0});
-    if (history.timed() && !timed_) {  // without times, the order of the rows is that of each client
+    std::iota(order.begin(), order.end(), std::size_t{0});  // NOLINT(modernize-use-ranges)
+    if (history.timed() && !timed_) {                       // without times, the order of the rows is that of each client
       const auto call = [&](std::size_t transaction) { return history.call(history.first_of(id_at<TxnId>(transaction))); };
-      std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return call(a) < call(b); });
+      std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) { return call(a) < call(b); });
     }
     std::vector<Operation> rows;
     for (const std::size_t position : order) {
@@ -518,7 +518,7 @@ class JoinedReader {
     const Format* const format = files.front().format;
     if (!is_first) return Loaded{.history = Joiner(std::move(files), options_, question_).history(reading), .format = format};
     std::string read_as = files.front().read_as;
-    if (std::any_of(files.begin(), files.end(), [&](const JoinedFile& file) { return file.read_as != read_as; })) {
+    if (std::ranges::any_of(files, [&](const JoinedFile& file) { return file.read_as != read_as; })) {
       read_as.clear();
       for (const JoinedFile& file : files) {
         if (!file.read_as.empty()) notes.push_back({"read-as", file.path + " was read as --columns " + shell_quoted(file.read_as)});

@@ -69,7 +69,7 @@ void warn(Judgement& judgement, const Question& question, const std::vector<Lint
     return verdict.answer == Answer::satisfied && verdict.model->unit == Unit::transaction;
   };
   if (!judgement.history().transactional() && !judgement.history().empty() &&
-      std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), holds_of_transactions)) {
+      std::ranges::any_of(judgement.verdicts, holds_of_transactions)) {
     const std::string what = "each operation was checked as its own transaction";
     judgement.warnings.push_back({"no-transactions", what + "; to group them, use brackets in lecture notation, or \"txn\" in JSON or CSV",
                                   what + "; group them with brackets or \"txn\""});
@@ -150,7 +150,7 @@ void suggest_version_order(Judgement& judgement, const BaseRelations& relations)
   if (history.header().version_order || history.object() != Object::register_ || history.has_scans() || history.columns().version.empty())
     return;
   const auto is_open = [](const Verdict& verdict) { return verdict.applies && verdict.answer == Answer::unknown; };
-  if (relations.all_distinct() && std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), is_open)) return;
+  if (relations.all_distinct() && std::ranges::none_of(judgement.verdicts, is_open)) return;
   for (std::size_t i = 0; i < history.size(); ++i) {
     if (!versions::of_update(history, id_at<OpId>(i))) continue;
     const std::string advice = "add --version-order if each key is updated in version order";
@@ -222,7 +222,7 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
 /// The checker has derived the causes from the history. A trace is better evidence.
 void add_causes_and_counts(Judgement& judgement, const BaseRelations& relations, const Question& question) {
   const auto is_violated = [](const Verdict& verdict) { return verdict.answer == Answer::violated; };
-  if (std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), is_violated)) return;
+  if (std::ranges::none_of(judgement.verdicts, is_violated)) return;
   const bool needs_causes = question.options.explain || question.counting != Counting::none;
   const std::shared_ptr<const ReplicaEvents> events =
       question.replica_events && needs_causes ? question.replica_events(judgement) : nullptr;

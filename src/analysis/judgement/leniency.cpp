@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 #include "adapters/lint.hpp"
 #include "adapters/lint/lint_tally.hpp"
@@ -29,10 +30,10 @@ std::string holding(const std::vector<const Model*>& models) { return listed_ids
 bool has_four_guarantees_apart(std::span<const Verdict> verdicts) {
   const std::array four{&kReadYourWrites, &kMonotonicReads, &kMonotonicWrites, &kWritesFollowReads};
   const auto is_named = [&](const Model* model) {
-    return std::any_of(verdicts.begin(), verdicts.end(), [&](const Verdict& v) { return *v.model == *model; });
+    return std::ranges::any_of(verdicts, [&](const Verdict& v) { return *v.model == *model; });
   };
-  return std::all_of(four.begin(), four.end(), is_named) &&
-         std::none_of(verdicts.begin(), verdicts.end(), [](const Verdict& verdict) { return implies(*verdict.model, kCausalConvergent); });
+  return std::ranges::all_of(four, is_named) &&
+         std::ranges::none_of(verdicts, [](const Verdict& verdict) { return implies(*verdict.model, kCausalConvergent); });
 }
 
 }  // namespace
@@ -47,7 +48,8 @@ std::string_view future_read_note(const Verdict& verdict) {
 std::vector<Warning> warnings_on_leniency(std::span<const Verdict> verdicts, bool named) {
   std::vector<Warning> warnings;
   if (const std::vector<const Model*> models = models_with(verdicts, FutureRead::needed); !models.empty()) {
-    const auto told = std::find_if(verdicts.rbegin(), verdicts.rend(), [](const Verdict& v) { return v.without_future_reads.has_value(); });
+    const auto told =
+        std::ranges::find_if(std::views::reverse(verdicts), [](const Verdict& v) { return v.without_future_reads.has_value(); });
     const std::string story = told == verdicts.rend() ? "" : told->without_future_reads->explanation;
     warnings.push_back({kNeedsFutureRead,
                         holding(models) + " only if a read saw a write that began after the read had ended (a read from the future). " +

@@ -41,7 +41,7 @@ constexpr std::array kOutcomes{ExitStatus::holds, ExitStatus::undecided, ExitSta
 
 std::size_t rank_of(const OrderedJson& result) {
   const std::string verdict = result.at("verdict");
-  const auto found = std::find_if(kAnswers.begin(), kAnswers.end(), [&](Answer answer) { return name_of(answer) == verdict; });
+  const auto found = std::ranges::find_if(kAnswers, [&](Answer answer) { return name_of(answer) == verdict; });
   return static_cast<std::size_t>(found - kAnswers.begin());
 }
 
@@ -152,7 +152,7 @@ void add_totals(const std::vector<Share>& shares, std::size_t place, MergedShard
 }
 
 MergedShards::Verdict worst_verdict(const std::vector<Share>& shares, std::size_t place) {
-  const Share& worst = *std::max_element(shares.begin(), shares.end(), [&](const Share& a, const Share& b) {
+  const Share& worst = *std::ranges::max_element(shares, [&](const Share& a, const Share& b) {
     return rank_of(a.json.at("results").at(place)) < rank_of(b.json.at("results").at(place));
   });
   const OrderedJson& result = worst.json.at("results").at(place);

@@ -17,7 +17,7 @@ constexpr std::size_t kFilesCompared = 16;
 constexpr std::size_t kNamesCompared = 10'000;  // of keys, and of processes
 
 bool share_a_name(const std::set<std::string>& a, const std::set<std::string>& b) {
-  return std::any_of(a.begin(), a.end(), [&](const std::string& name) { return b.contains(name); });
+  return std::ranges::any_of(a, [&](const std::string& name) { return b.contains(name); });
 }
 
 /// True for a name such as client-3.csv or worker3.log. The clients of such files may all have the same id.
@@ -71,7 +71,7 @@ std::optional<Warning> PartsOfARun::look_at(const Judgement& judgement) {
     file.processes.insert(history.process_name(id_at<ProcessId>(i)).to_json());
 
   std::optional<Warning> warning;
-  const auto other = std::find_if(recent_.begin(), recent_.end(), [&](const File& earlier) { return belong_together(earlier, file); });
+  const auto other = std::ranges::find_if(recent_, [&](const File& earlier) { return belong_together(earlier, file); });
   if (other != recent_.end()) {
     const std::string what = "this file and " + other->path + " look like parts of one run";
     warning = Warning{

@@ -58,7 +58,7 @@ class ReplicaReplay {
       losses_.clear();
     }
     for (auto& [update, loss] : losses_) events_.losses.push_back(std::move(loss));
-    std::sort(events_.crashes.begin(), events_.crashes.end());
+    std::ranges::sort(events_.crashes);
     return std::make_shared<const ReplicaEvents>(std::move(events_));
   }
 

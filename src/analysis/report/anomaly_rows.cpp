@@ -131,7 +131,7 @@ class RowMaker {
   }
   [[nodiscard]] Time first_call() const {
     const std::span<const Time> calls = history_.columns().call.all();
-    return calls.empty() ? 0 : *std::min_element(calls.begin(), calls.end());
+    return calls.empty() ? 0 : *std::ranges::min_element(calls);
   }
   [[nodiscard]] RowJson unit_of_file() const {
     const TimeUnit& unit = history_.header().time_unit;

@@ -65,7 +65,7 @@ std::string period_text(const History& history, const AnomalyList& list) {
   const std::optional<int> exponent = history.header().time_unit.exponent;
   if (list.operations.empty() || !history.timed() || !exponent || !history.header().order_for_times.empty()) return {};
   const std::span<const Time> calls = history.columns().call.all();
-  const auto [earliest, latest] = std::minmax_element(calls.begin(), calls.end());
+  const auto [earliest, latest] = std::ranges::minmax_element(calls);
   const bool begins_near_zero = *earliest >= 0 && *earliest <= *latest / 2;
   const auto moment = [&, origin = begins_near_zero ? 0 : *earliest](const AnomalousOperation& one) {
     return rounded_duration(origin, end_of(history, one.op), *exponent);

@@ -54,7 +54,7 @@ NumberText visible_after_text(const History& history, const Spread& spread, cons
 LostWrites with_failovers(const History& history, LostWrites lost, const std::vector<OpId>& in_failovers) {
   if (in_failovers.empty()) return lost;
   std::vector<OpId> all;
-  std::set_union(lost.writes.begin(), lost.writes.end(), in_failovers.begin(), in_failovers.end(), std::back_inserter(all));
+  std::ranges::set_union(lost.writes, in_failovers, std::back_inserter(all));
   lost.writes = std::move(all);
   lost.count = std::max(lost.count, lost.writes.size());
   lost.acknowledged = 0;

@@ -79,7 +79,7 @@ constexpr std::array kOtherSeparations{
 };
 
 bool is_among(std::span<const Model* const> models, const Model& model) {
-  return std::any_of(models.begin(), models.end(), [&](const Model* other) { return *other == model; });
+  return std::ranges::any_of(models, [&](const Model* other) { return *other == model; });
 }
 
 /// The lattice, and what joins its two halves on a history without transactions: there, serializable is sequential, and

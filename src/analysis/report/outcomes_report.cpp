@@ -21,7 +21,7 @@ constexpr std::size_t kOutcomeReasonsMax = 30;
 constexpr std::size_t kOutcomesWidth = 100;
 
 bool some_model_says(const OutcomeTable& table, std::size_t outcome, Answer answer) {
-  return std::any_of(table.columns.begin(), table.columns.end(), [&](const ModelOutcomes& c) { return c.answers[outcome] == answer; });
+  return std::ranges::any_of(table.columns, [&](const ModelOutcomes& c) { return c.answers[outcome] == answer; });
 }
 
 class OutcomesPrinter {
@@ -117,7 +117,7 @@ class OutcomesPrinter {
     for (std::size_t i = 0; i < shown; ++i) print_row(rows[i]);
     const auto dash = [](const Heading& heading) { return heading.values.front() == "-"; };
     std::string legend = "✓ allowed, ✗ forbidden (the number refers to a reason below)";
-    if (std::any_of(headings_.begin(), headings_.end(), dash)) legend += "; a dash means the initial value";
+    if (std::ranges::any_of(headings_, dash)) legend += "; a dash means the initial value";
     out_ << '\n' << "  " << form_.palette.faint(legend) << '\n';
     if (shown == space_.size()) return;
     print_paragraph("The table shows " + (shown < rows.size() ? "the first " + std::to_string(shown) + " of " : std::string()) + "the " +
@@ -169,7 +169,7 @@ class OutcomesPrinter {
       std::string reason = "violates " + std::string(pattern.model->id);
       if (const std::optional<Counterexample> why = explain_pattern(space_, pattern)) {
         std::string anomaly(name_of(why->anomaly));
-        std::replace(anomaly.begin(), anomaly.end(), '-', ' ');
+        std::ranges::replace(anomaly, '-', ' ');
         reason += (why->anomaly == Anomaly::other_cycle ? "" : ": " + anomaly) + ". " + printable(why->explanation);
       }
       out_ << wrapped(reason, kOutcomesWidth, std::string(4 + width, ' ')) << '\n';

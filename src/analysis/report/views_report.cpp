@@ -36,17 +36,16 @@ std::string views_heading(const ProcessViews& views) {
   const std::vector<ProcessView>& all = views.witness.views;
   const auto serial = [](const ProcessView& view) { return view.serial; };
   std::string text;
-  if (std::any_of(all.begin(), all.end(), serial)) {
+  if (std::ranges::any_of(all, serial)) {
     text =
         "Each process orders its own operations and the writes that it has seen, so that each read returns the last preceding write of its "
         "key. ";
   }
-  if (!std::all_of(all.begin(), all.end(), serial)) {
+  if (!std::ranges::all_of(all, serial)) {
     text += "A line \"WRITES for READS\" shows an order of the writes that explains those reads; the model does not order reads. " +
             sight_text(model) + ". ";
   }
-  if (std::adjacent_find(all.begin(), all.end(), [](const ProcessView& a, const ProcessView& b) { return a.process == b.process; }) !=
-      all.end()) {
+  if (std::ranges::adjacent_find(all, [](const ProcessView& a, const ProcessView& b) { return a.process == b.process; }) != all.end()) {
     text += "The model lets each read have its own order, so a process may have several lines. ";
   }
   return text +
@@ -130,7 +129,7 @@ std::string model_views_text(const History& history, const ProcessViews& views, 
 
 std::vector<ProcessViews> views_of(const Judgement& judgement, const Limits& limits) {
   std::vector<ProcessViews> views;
-  if (std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), holds_with_views)) return views;
+  if (std::ranges::none_of(judgement.verdicts, holds_with_views)) return views;
   const BaseRelations relations(judgement.history());
   for (const Verdict& verdict : judgement.verdicts) {
     if (holds_with_views(verdict)) views.push_back(process_views(relations, verdict, judgement.verdicts, limits));
@@ -167,7 +166,7 @@ void add_views(nlohmann::ordered_json& verdict, const History& history, const Pr
 }
 
 std::string views_text(const Judgement& judgement, const Limits& limits, const TextOptions& options) {
-  if (std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), holds_with_views)) return {};
+  if (std::ranges::none_of(judgement.verdicts, holds_with_views)) return {};
   const BaseRelations relations(judgement.history());
   std::string text;
   std::vector<const Model*> shown;
@@ -175,7 +174,7 @@ std::string views_text(const Judgement& judgement, const Limits& limits, const T
   std::map<std::string, std::vector<std::string>> missing;  // the models, by reason
   for (const Verdict& verdict : judgement.verdicts) {
     if (!holds_with_views(verdict)) continue;
-    if (judgement.classified && std::any_of(shown.begin(), shown.end(), [&](const Model* by) { return implies(*by, *verdict.model); })) {
+    if (judgement.classified && std::ranges::any_of(shown, [&](const Model* by) { return implies(*by, *verdict.model); })) {
       implied.emplace_back(verdict.model->id);
     } else if (const ProcessViews views = process_views(relations, verdict, judgement.verdicts, limits); views.missing.empty()) {
       text += model_views_text(judgement.history(), views, options);

@@ -137,7 +137,7 @@ class ViolationBlock {
     }
     std::string all = noun + joined(items, ", ");
     if (columns(all) <= width) return all;
-    std::stable_partition(items.begin(), items.end(), [&](const std::string& item) { return item == blamed; });  // so that it stays
+    std::ranges::stable_partition(items, [&](const std::string& item) { return item == blamed; });  // so that it stays
     return noun + listed_within(items, width - std::min(width, noun.size()));
   }
 
@@ -159,7 +159,7 @@ class ViolationBlock {
       if (!counterexample_.validated && !counterexample_.degraded.empty()) rest += "; " + why_not_validated();
       if (form_.offers_proof && !steps_.empty()) {
         rest += "; --proof shows each step";
-      } else if (form_.offers_proof && !std::includes(shown_.begin(), shown_.end(), all.begin(), all.end())) {
+      } else if (form_.offers_proof && !std::ranges::includes(shown_, all)) {
         rest += "; --proof lists the " + counted(all.size(), "operation") + " involved";
       }
     }

@@ -31,8 +31,7 @@ std::string without_details(std::string text) {
   }
   for (std::size_t end = text.size(); end > 0 && columns(text) > kWarningColumns; --end) {
     const std::string_view rest = std::string_view(text).substr(end - 1);
-    const bool clause =
-        std::any_of(kClauseStarts.begin(), kClauseStarts.end(), [&](std::string_view start) { return rest.starts_with(start); });
+    const bool clause = std::ranges::any_of(kClauseStarts, [&](std::string_view start) { return rest.starts_with(start); });
     if (!clause) continue;
     if (first_option(std::string(rest)) != std::string::npos) break;
     if (end > kWarningColumns / 3) text.erase(end - 1);  // a shorter beginning may be just a path or a line number
@@ -62,8 +61,7 @@ bool failed_late(const History& history, OpId op) {
 /// Whether the verdicts and their explanations leave the warning nothing to add.
 bool is_needless(std::string_view code, const Judgement& judgement) {
   if (code == "repeated-values") {
-    return std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(),
-                        [](const Verdict& verdict) { return verdict.answer == Answer::satisfied; });
+    return std::ranges::none_of(judgement.verdicts, [](const Verdict& verdict) { return verdict.answer == Answer::satisfied; });
   }
   if (judgement.history().header().typed.as == Typed::As::schedule) {  // these are the rules of any schedule
     if (code == "order-for-times" || code == "reads-left-out" || (code == "no-reads" && exit_status_of(judgement) != ExitStatus::unusable))
@@ -71,7 +69,7 @@ bool is_needless(std::string_view code, const Judgement& judgement) {
   }
   if (code != "unwritten-values") return false;
   const std::vector<TellingViolation> told = telling_violations(judgement);
-  return std::any_of(told.begin(), told.end(), [](const TellingViolation& violation) {
+  return std::ranges::any_of(told, [](const TellingViolation& violation) {
     return violation.counterexample->anomaly == Anomaly::thin_air_read && !violation.counterexample->explanation.empty();
   });
 }
@@ -88,13 +86,13 @@ bool would_explain(std::string_view code, const Judgement& judgement, const Mode
   if (code == "several-hosts") return model.needs_times && counterexample.anomaly == Anomaly::future_read;
   if (code == "slow-failures") {
     return counterexample.anomaly == Anomaly::aborted_read &&
-           std::any_of(counterexample.shown.begin(), counterexample.shown.end(), [&](OpId op) { return failed_late(history, op); });
+           std::ranges::any_of(counterexample.shown, [&](OpId op) { return failed_late(history, op); });
   }
   if (code == "nil-after-write") {
-    return std::any_of(counterexample.operations.begin(), counterexample.operations.end(),
-                       [&](OpId op) { return history.kind(op) == Kind::read && history.value(op) == kNull; });
+    return std::ranges::any_of(counterexample.operations,
+                               [&](OpId op) { return history.kind(op) == Kind::read && history.value(op) == kNull; });
   }
-  return std::find(kLikelyCauses.begin(), kLikelyCauses.end(), code) != kLikelyCauses.end();
+  return std::ranges::contains(kLikelyCauses, code);
 }
 
 }  // namespace
@@ -115,7 +113,7 @@ WarningLines warning_lines(const Judgement& judgement, const Palette& palette) {
   WarningLines lines;
   for (const Warning& warning : judgement.warnings) {
     if (is_needless(warning.code, judgement)) continue;
-    const bool cause = std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& verdict) {
+    const bool cause = std::ranges::any_of(judgement.verdicts, [&](const Verdict& verdict) {
       return verdict.counterexample && would_explain(warning.code, judgement, *verdict.model, *verdict.counterexample);
     });
     (cause ? lines.likely_causes : lines.others) += warning_line(warning, palette);

@@ -1,4 +1,6 @@
 // What the version order adds to the definition (docs/semantics.md). Tested by tests/analysis/certificate/version_order_test.cpp.
+#include <ranges>
+
 #include "src/analysis/verify/definition.hpp"
 
 namespace clio::verify {
@@ -20,7 +22,7 @@ void Facts::read_versions() {
     for (const auto& [cell, value] : units[u].writes) {
       const auto is_last = [&, cell = cell](OpId op) { return cell_of(op) == cell && updates(history, op); };
       const std::vector<OpId> all = operations(u);
-      const OpId last = *std::find_if(all.rbegin(), all.rend(), is_last);
+      const OpId last = *std::ranges::find_if(std::views::reverse(all), is_last);
       const Version version = acknowledged_version(history, last);
       if (!version || (*version == 0 && history.kind(last) == Kind::erase)) continue;
       own_versions[{u, cell}] = *version;
@@ -66,7 +68,7 @@ std::vector<Mark> Facts::marks(const std::vector<Index>& source) const {
   for (Index r = 0; r < readings.size(); ++r) {
     if (const Version seen = version_seen(r)) all.push_back({readings[r].cell, *seen, r, source[r]});
   }
-  std::sort(all.begin(), all.end());
+  std::ranges::sort(all);
   return all;
 }
 

@@ -25,17 +25,15 @@ History cut_down(const History& history, Counterexample& counterexample) {
   named.insert(named.end(), counterexample.shown.begin(), counterexample.shown.end());
   named = with_cycle(std::move(named), counterexample);
   History kept = sub_history(history, named).history;
-  const auto renumber = [&](OpId& op) {
-    op = id_at<OpId>(static_cast<std::size_t>(std::lower_bound(named.begin(), named.end(), op) - named.begin()));
-  };
-  std::for_each(counterexample.operations.begin(), counterexample.operations.end(), renumber);
-  std::for_each(counterexample.shown.begin(), counterexample.shown.end(), renumber);
+  const auto renumber = [&](OpId& op) { op = id_at<OpId>(static_cast<std::size_t>(std::ranges::lower_bound(named, op) - named.begin())); };
+  std::ranges::for_each(counterexample.operations, renumber);
+  std::ranges::for_each(counterexample.shown, renumber);
   if (counterexample.blamed != kNoOp) renumber(counterexample.blamed);
   for (Edge& edge : counterexample.cycle) {
     renumber(edge.from);
     renumber(edge.to);
     if (!edge.key) continue;
-    const auto on_key = std::find_if(named.begin(), named.end(), [&](OpId op) { return history.key(op) == *edge.key; });
+    const auto on_key = std::ranges::find_if(named, [&](OpId op) { return history.key(op) == *edge.key; });
     edge.key =
         on_key == named.end() ? std::nullopt : std::optional(kept.key(id_at<OpId>(static_cast<std::size_t>(on_key - named.begin()))));
   }
@@ -81,7 +79,7 @@ Violation reworded(Violation violation, std::string explanation) {
 /// True if the read needs a write, and its counterexample has none that it could have seen.
 bool lacks_source(const History& history, const Model& model, const AnomalousOperation& read) {
   if (history.object() != Object::register_ || history.value(read.op) == history.initial(history.key(read.op))) return false;
-  return std::none_of(read.counterexample.begin(), read.counterexample.end(), [&](OpId op) {
+  return std::ranges::none_of(read.counterexample, [&](OpId op) {
     const bool is_too_late = model.needs_times && in_real_time_order(history, read.op, op);
     return history.key(op) == history.key(read.op) && written_by(history, op) == history.value(read.op) && !is_too_late;
   });
@@ -107,7 +105,7 @@ class SourceSearch {
     const History& history = part_.history;
     const OpId read = op_with_id_.at(id_in_recording);
     const std::vector<OpId>& writes = writes_[index(history.key(read))];
-    const auto end = std::lower_bound(writes.begin(), writes.end(), read);
+    const auto end = std::ranges::lower_bound(writes, read);
     std::vector<OpId> operations(end - std::min(end - writes.begin(), kRecentWrites), end);
     operations.push_back(read);
     bool has_cas_source = false;  // it would need a source of its own
@@ -179,7 +177,7 @@ Violation Watch::explained(const History& held, const Model& model, std::size_t 
     return held.key(in_held) == held.key(reader) && written_by(part.history, op) && held.value(in_held) == found;
   };
   const std::vector<OpId> all = all_operations(part.history);
-  if (!found || *found == held.initial(held.key(reader)) || std::any_of(all.begin(), all.end(), is_source)) return as_held();
+  if (!found || *found == held.initial(held.key(reader)) || std::ranges::any_of(all, is_source)) return as_held();
 
   const ArchivedSources sources = archived_sources(held, std::array{reader});
   const RecordedText joined = RecordedText::joined(sources.text, text_, moment.lines);

@@ -55,7 +55,7 @@ class KeyPast {
     }
     for (const OpId op : operations)
       needed_[index(op)] = open_[index(op)] || (history_.call(op) >= bound_ && history_.status(op) != Status::fail);
-    const auto end = std::remove_if(operations.begin(), operations.end(), [&](OpId op) { return !counts(op); });
+    const auto end = std::ranges::remove_if(operations, [&](OpId op) { return !counts(op); }).begin();
     operations = operations.first(static_cast<std::size_t>(end - operations.begin()));
     if (find_clusters(operations))
       keep_clusters(operations);
@@ -78,8 +78,8 @@ class KeyPast {
   /// Whether values are distinct, and nothing but writes and reads is there.
   bool find_clusters(std::span<OpId> operations) {
     clusters_.clear();
-    std::sort(operations.begin(), operations.end(),
-              [&](OpId a, OpId b) { return history_.value(a) != history_.value(b) ? history_.value(a) < history_.value(b) : a < b; });
+    std::ranges::sort(
+        operations, [&](OpId a, OpId b) { return history_.value(a) != history_.value(b) ? history_.value(a) < history_.value(b) : a < b; });
     for (std::size_t begin = 0, end = 0; begin < operations.size(); begin = end) {
       const ValueId value = history_.value(operations[begin]);
       Cluster cluster;
@@ -129,12 +129,12 @@ class KeyPast {
 
   [[nodiscard]] Cluster& cluster_of(OpId op) {
     const auto is_lower = [&](const Cluster& cluster) { return history_.value(cluster.last_called) < history_.value(op); };
-    return *std::partition_point(clusters_.begin(), clusters_.end(), is_lower);
+    return *std::ranges::partition_point(clusters_, is_lower);
   }
 
   void keep_own_order(std::vector<OpId> operations) {
     const auto place = [&](OpId op) { return std::tuple(history_.process(op), history_.call(op), op); };
-    std::sort(operations.begin(), operations.end(), [&](OpId a, OpId b) { return place(a) < place(b); });
+    std::ranges::sort(operations, [&](OpId a, OpId b) { return place(a) < place(b); });
     std::vector<std::pair<OpId, OpId>> touching;
     OpId last = kNoOp;
     for (const OpId op : operations) {
@@ -155,8 +155,8 @@ class KeyPast {
   }
 
   void keep_from_last_lone_write(std::span<OpId> operations) {
-    std::sort(operations.begin(), operations.end(),
-              [&](OpId a, OpId b) { return history_.call(a) != history_.call(b) ? history_.call(a) < history_.call(b) : a < b; });
+    std::ranges::sort(operations,
+                      [&](OpId a, OpId b) { return history_.call(a) != history_.call(b) ? history_.call(a) < history_.call(b) : a < b; });
     std::size_t from = 0, lone = 0;  // the last such write without unknown operations before it, and with some
     Time answered = kBefore;         // the last of all before
     bool unknown = false;

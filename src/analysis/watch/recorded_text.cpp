@@ -97,7 +97,7 @@ std::optional<std::size_t> RecordedText::completion(std::size_t operation) const
 
 std::optional<std::size_t> RecordedText::completed_by(std::size_t line) const {
   if (lines_[line].operation != kNone || lines_[line].other == kNone) return std::nullopt;
-  return std::lower_bound(invocations_.begin(), invocations_.end(), lines_[line].other) - invocations_.begin();
+  return std::ranges::lower_bound(invocations_, lines_[line].other) - invocations_.begin();
 }
 
 std::size_t RecordedText::bytes_of(std::size_t operation) const {
@@ -165,8 +165,7 @@ RecordedText RecordedText::joined(const RecordedText& some, const RecordedText& 
   std::vector<Piece> pieces;
   for (std::size_t line = 0; line < some.lines(); ++line) pieces.push_back({&some, line});
   for (std::size_t line = 0; line < lines; ++line) pieces.push_back({&all, line});
-  std::stable_sort(pieces.begin(), pieces.end(),
-                   [](const Piece& a, const Piece& b) { return a.text->number(a.line) < b.text->number(b.line); });
+  std::ranges::stable_sort(pieces, [](const Piece& a, const Piece& b) { return a.text->number(a.line) < b.text->number(b.line); });
   RecordedText text;
   for (const Piece& piece : pieces)
     text.add(piece.text->line(piece.line), piece.text->number(piece.line), piece.text->lines_[piece.line].operation);

@@ -61,7 +61,7 @@ void Watch::report_first(const History& held, std::span<Standing* const> broken,
   std::vector<std::size_t> lines;
   for (const Standing* standing : broken) lines.push_back(first_violated_line(held, *standing->model, moment));
   if (settings_.keep_going && is_interrupted()) return;  // the bisection may have stopped at a correct operation
-  const std::size_t first = *std::min_element(lines.begin(), lines.end());
+  const std::size_t first = *std::ranges::min_element(lines);
   const std::optional<std::size_t> completed = text_.completed_by(first);
   for (std::size_t i = 0; i < broken.size(); ++i) {
     if (lines[i] != first) continue;
@@ -97,7 +97,7 @@ std::vector<OpId> Watch::report_reads_of(Standing& standing, const History& held
                                               ? reads_without_counterexamples(part.history, settings_.limits)
                                               : listed_reads(part.history, model, settings_.limits);
   const auto line_of = [&](const AnomalousOperation& read) { return text_.completion(index(part.origin[index(read.op)])).value_or(0); };
-  std::sort(reads.begin(), reads.end(), [&](const auto& a, const auto& b) { return line_of(a) < line_of(b); });
+  std::ranges::sort(reads, [&](const auto& a, const auto& b) { return line_of(a) < line_of(b); });
 
   const auto in_full = static_cast<std::size_t>(std::min<std::uint64_t>(reads.size(), explanations_left));
   const auto explain = explainer(part, model, std::span(reads).first(in_full), moment);

@@ -37,8 +37,8 @@ void Watch::drop(const History& history, const Moment& moment) {
   for (std::size_t i = 0; i < operations; ++i)
     open[i] = text_.completion(i).value_or(moment.lines) >= moment.lines || answer_open(history, id_at<OpId>(i), moment);
   const Time horizon = std::max(horizon_, history.call(id_at<OpId>(operations - 1 - settings_.late_operations)));
-  const bool others = std::any_of(standings_.begin(), standings_.end(),
-                                  [](const Standing& standing) { return standing.judged && !standing.model->needs_times; });
+  const bool others =
+      std::ranges::any_of(standings_, [](const Standing& standing) { return standing.judged && !standing.model->needs_times; });
   std::vector<bool> kept = others || real_time_limited_ ? std::vector<bool>(operations, true) : needed_later(history, open, horizon);
   horizon_ = horizon;
   if (bytes_of(kept) > settings_.text_max / 2) kept = fitting(history, std::move(open));
@@ -103,7 +103,7 @@ std::vector<bool> Watch::fitting(const History& history, std::vector<bool> open)
 void Watch::keep(const std::vector<bool>& operations) {
   std::vector<bool> gone = operations;
   gone.flip();
-  if (std::find(gone.begin(), gone.end(), true) == gone.end()) return;
+  if (!std::ranges::contains(gone, true)) return;
   RecordedText kept = text_.part(operations);
   archive_.push_back({.text = std::exchange(text_, std::move(kept)), .gone = std::move(gone)});
   std::size_t bytes = 0;

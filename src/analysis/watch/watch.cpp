@@ -42,7 +42,7 @@ std::uint32_t number_of(std::uint64_t count) { return static_cast<std::uint32_t>
 bool can_watch(const Model& model) {
   static constexpr std::array kWatched{&kLinearizable,   &kCache,           &kCausalConvergent, &kReadYourWrites,
                                        &kMonotonicReads, &kMonotonicWrites, &kWritesFollowReads};
-  return std::any_of(kWatched.begin(), kWatched.end(), [&](const Model* watched) { return *watched == model; });
+  return std::ranges::any_of(kWatched, [&](const Model* watched) { return *watched == model; });
 }
 
 Watch::Watch(Settings settings)
@@ -133,8 +133,7 @@ std::optional<InputError> Watch::refusal(const History& history) const {
   if (history.has_scans())
     return InputError{.line = history.line(first_scan(history)),
                       .message = "found a scan, which 'clio watch' does not support; use 'clio check' once the recording has ended"};
-  const bool others =
-      std::any_of(standings_.begin(), standings_.end(), [](const Standing& standing) { return !standing.model->needs_times; });
+  const bool others = std::ranges::any_of(standings_, [](const Standing& standing) { return !standing.model->needs_times; });
   if (history.object() != Object::register_ && others) {
     return InputError{.line = 0,
                       .message = "found operations on a " + std::string(name_of(history.object())) +
@@ -197,7 +196,7 @@ std::vector<Verdict> Watch::verdicts(const History& history, const Moment& momen
   for (std::size_t i = 0; i < history.size(); ++i) {
     if (answer_open(history, id_at<OpId>(i), moment)) shown[i] = Shown::as_unknown;
   }
-  const bool any_open = std::find(shown.begin(), shown.end(), Shown::as_unknown) != shown.end();
+  const bool any_open = std::ranges::contains(shown, Shown::as_unknown);
   if (!any_open && !real_time_limited_) return all;  // left_out() must see the view that first_lines() will show
   hide_late_unknowns(history, shown);
   if (history.object() == Object::register_) return judged(earlier_view(history, shown).history);
@@ -268,8 +267,8 @@ std::size_t Watch::first_violated_line(const History& history, const Model& mode
 
 /// All, but what was answered since the last invocation can violate no model with real time yet.
 std::size_t Watch::lines_to_judge(bool ended) const {
-  const bool others = std::any_of(standings_.begin(), standings_.end(),
-                                  [](const Standing& standing) { return standing.judged && !standing.model->needs_times; });
+  const bool others =
+      std::ranges::any_of(standings_, [](const Standing& standing) { return standing.judged && !standing.model->needs_times; });
   return ended || others || text_.operations() == 0 ? text_.lines() : text_.invocation(text_.operations() - 1) + 1;
 }
 

@@ -67,7 +67,7 @@ int main(int argc, char** argv) {
   const char* const before[] = {loader, "--library-path", in_wheel ? kLibraryPathInWheel : kLibraryPath, "--argv0", launcher, program};
   auto** const arguments = static_cast<const char**>(std::calloc(std::size(before) + static_cast<std::size_t>(argc) + 1, sizeof(char*)));
   if (arguments != nullptr) {
-    std::copy(argv + std::min(argc, 1), argv + argc, std::copy(std::begin(before), std::end(before), arguments));
+    std::copy(argv + std::min(argc, 1), argv + argc, std::ranges::copy(before, arguments).out);
     execv(loader, const_cast<char* const*>(arguments));
   }
   std::fprintf(stderr, "%s: cannot start %s: %s\n", name, loader, std::strerror(errno));

@@ -23,7 +23,7 @@ bool is_answered(const store::Recorded& operation) { return operation.status == 
 /// Whether another client has proposed another value. With `answered`, that client must have its answer.
 bool has_rival(const store::HandRun& run, const store::Recorded& proposal, bool answered) {
   const std::vector<store::Recorded>& all = run.result().operations;
-  return std::any_of(all.begin(), all.end(), [&](const store::Recorded& other) {
+  return std::ranges::any_of(all, [&](const store::Recorded& other) {
     return other.command.operation == store::Operation::cas && other.session != proposal.session &&
            other.command.value != proposal.command.value && (!answered || is_answered(other));
   });
@@ -49,7 +49,7 @@ bool shows_lost_write(const store::HandRun& run, const store::Recorded& read) {
   for (const store::Recorded& one : all) {
     if (is_write(one) && one.status != store::Completed::Status::fail && one.command.value == read.value) written = one.call;
   }
-  return std::any_of(all.begin(), all.end(), [&](const store::Recorded& write) {
+  return std::ranges::any_of(all, [&](const store::Recorded& write) {
     return is_write(write) && is_answered(write) && write.success && write.response < read.call && written < write.call &&
            !a_member_holds(run.cluster(), write);
   });

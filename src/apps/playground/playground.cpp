@@ -49,7 +49,7 @@ Judgement with_regular(Judgement judgement) {
   if (!judgement.judged()) return judgement;
   const History& history = judgement.history();
   const auto& expected = history.header().expect;
-  const bool asked = std::any_of(expected.begin(), expected.end(), [](const auto& one) { return one.first == kRegular.id; });
+  const bool asked = std::ranges::any_of(expected, [](const auto& one) { return one.first == kRegular.id; });
   if (!asked || !not_applicable(history, kRegular).empty()) return judgement;
   judgement.verdicts.push_back(check(history, kRegular, question().options));
   judgement.strongest = strongest(history, judgement.verdicts);
@@ -130,7 +130,7 @@ std::vector<OpId> by_process_and_call(const History& history) {
   std::vector<OpId> order;
   for (std::size_t i = 0; i < history.size(); ++i) order.push_back(id_at<OpId>(i));
   const auto rank = [&](OpId op) { return std::pair(history.process_name(history.process(op)), history.timed() ? history.call(op) : 0); };
-  std::stable_sort(order.begin(), order.end(), [&](OpId a, OpId b) {
+  std::ranges::stable_sort(order, [&](OpId a, OpId b) {
     const auto left = rank(a), right = rank(b);
     return left.first == right.first ? left.second < right.second : left.first < right.first;
   });

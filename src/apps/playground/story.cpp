@@ -23,8 +23,7 @@ using FaultKind = run::Fault::Kind;
 
 /// The fault that begins or heals with this event.
 const run::Fault& fault_of(const run::TraceEvent& event, const store::RunResult& run, const run::Roles& naming) {
-  return *std::find_if(run.schedule.begin(), run.schedule.end(),
-                       [&](const run::Fault& fault) { return text_of(fault, naming) == event.text; });
+  return *std::ranges::find_if(run.schedule, [&](const run::Fault& fault) { return text_of(fault, naming) == event.text; });
 }
 
 std::string story_node(store::Node node, const store::RunConfig& config) {
@@ -95,7 +94,7 @@ std::vector<bool> StoreStory::choose() {
   std::vector<bool> chosen(episodes.size());
   for (std::size_t i = episodes.size(); i-- > 0;) {
     const RunTimeline::Episode& episode = episodes[i];
-    const bool sends = std::any_of(episode.sent.begin(), episode.sent.end(), [&](std::size_t message) { return shown_[message]; });
+    const bool sends = std::ranges::any_of(episode.sent, [&](std::size_t message) { return shown_[message]; });
     chosen[i] = episode.facts || episode.answers || sends;
     if (chosen[i] && episode.message != RunTimeline::kNone) shown_[episode.message] = !timeline_.messages[episode.message].membership;
   }
@@ -165,9 +164,8 @@ std::string StoreStory::sentence(std::size_t number) const {
       return "The message " + message_in_words(timeline_.messages[episode.message]) + " from " + node + " to " +
              story_node(event->peer, config_) + " is lost" + (event->text == "lost" ? "" : ": " + event->text);
     case EventKind::asked: {
-      const auto call = std::find_if(timeline_.run.trace.begin(), timeline_.run.trace.end(), [&](const run::TraceEvent& one) {
-        return one.what == EventKind::invoked && one.token == event->token;
-      });
+      const auto call = std::ranges::find_if(
+          timeline_.run.trace, [&](const run::TraceEvent& one) { return one.what == EventKind::invoked && one.token == event->token; });
       return client + " asks " + node + " to " + scene_request(operations[call->operation].command, config_);
     }
     case EventKind::invoked: return client + " begins to " + scene_request(operations[event->operation].command, config_);

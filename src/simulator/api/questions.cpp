@@ -2,6 +2,7 @@
 #include "src/simulator/api/questions.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "base/text/shell_word.hpp"
@@ -35,9 +36,9 @@ std::optional<Shape> with_part_replaced(const Shapes& shapes) {
   std::ptrdiff_t before = std::ssize(first), after = before;
   for (const Shape& shape : shapes) {
     before = std::min(before, std::ranges::mismatch(first, shape.pattern, {}, &Token::text, &Token::text).in1 - first.begin());
-    const auto last = std::mismatch(first.rbegin(), first.rend(), shape.pattern.rbegin(), shape.pattern.rend(),
-                                    [](const Token& a, const Token& b) { return a.text == b.text; });
-    after = std::min(after, last.first - first.rbegin());
+    const auto last = std::ranges::mismatch(std::views::reverse(first), std::views::reverse(shape.pattern),
+                                            [](const Token& a, const Token& b) { return a.text == b.text; });
+    after = std::min(after, last.in1 - first.rbegin());
   }
   for (const Shape& shape : shapes) after = std::min(after, std::ssize(shape.pattern) - before);
   Shape common{.pattern = Tokens(first.begin(), first.begin() + before)};

@@ -26,7 +26,7 @@ void erase_field(std::string& text, const std::string& field) {
 std::string source_of(const Field& field, const std::string& body) {
   const std::string name = nlohmann::json(field.name).dump();
   const nlohmann::ordered_json leaves = field.value.flatten();
-  const bool may_be_rounded = std::any_of(leaves.begin(), leaves.end(), std::mem_fn(&nlohmann::ordered_json::is_number_float));
+  const bool may_be_rounded = std::ranges::any_of(leaves, std::mem_fn(&nlohmann::ordered_json::is_number_float));
   for (std::size_t at = body.find(name); at != std::string::npos && may_be_rounded; at = body.find(name, at + 1)) {
     std::string text = body.substr(std::min(body.size(), body.find_first_not_of(": \t\r\n", at + name.size())));
     std::erase_if(text, [](char c) { return c == '\r' || c == '\n'; });

@@ -61,7 +61,7 @@ bool AnswerCheck::script_answers(const Value& request) try {
   const Value process(0);
   const UserObject::Call call{.request = request, .process = process};
   const std::vector<Value> answers = server_->answers(server_->initial(server_->key_of(call), Value()), call);
-  return std::any_of(answers.begin(), answers.end(), [](const Value& answer) { return !answer.is_null(); });
+  return std::ranges::any_of(answers, [](const Value& answer) { return !answer.is_null(); });
 } catch (const UserObjectError&) {  // it takes the request only in another state
   return false;
 }

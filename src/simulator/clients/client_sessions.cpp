@@ -193,7 +193,7 @@ void ClientSessions::rename(std::size_t place, const std::string& why) {
   const std::size_t name = new_name();
   note(place, "the client " + why + "; continuing as session " + std::to_string(name));
   session.name = name;
-  std::fill(session.seen.begin(), session.seen.end(), Value());
+  std::ranges::fill(session.seen, Value());
 }
 
 void ClientSessions::end(run::Time grace) {
@@ -206,7 +206,7 @@ void ClientSessions::end(run::Time grace) {
   timeout.after(grace, [&late] { late = true; });
   const auto runs = [](const std::unique_ptr<Session>& session) { return session->client.running(); };
   // The history is complete, so it does not matter if the runtime stops now.
-  (void)runtime_.run_until([&] { return late || std::none_of(sessions_.begin(), sessions_.end(), runs); });
+  (void)runtime_.run_until([&] { return late || std::ranges::none_of(sessions_, runs); });
   for (const std::unique_ptr<Session>& session : sessions_) session->client.kill();
 }
 

@@ -56,7 +56,7 @@ void ClosingReads::repeat(run::Time when, const std::vector<int>& reads) {
 
 void ClosingReads::await_answers(run::Time until) {
   awaited_until_ = until;
-  if (std::none_of(keys_.begin(), keys_.end(), [](const Key& key) { return key.updated; })) updated(0);
+  if (std::ranges::none_of(keys_, [](const Key& key) { return key.updated; })) updated(0);
 }
 
 bool ClosingReads::seems_slow() const { return !failed_at_once_ && std::ranges::none_of(sessions_, &Session::heard); }
@@ -88,7 +88,7 @@ void ClosingReads::read(run::Time now, std::size_t place, std::size_t key, const
   one.answered = one.heard = true;
   one.readers.insert(place);
   one.outdated.erase(place);
-  if (node && std::find(one.nodes.begin(), one.nodes.end(), *node) == one.nodes.end()) one.nodes.push_back(*node);
+  if (node && !std::ranges::contains(one.nodes, *node)) one.nodes.push_back(*node);
   last_answer_ = now;
 }
 

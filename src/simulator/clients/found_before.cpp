@@ -29,7 +29,7 @@ bool a_run_may_write(const Value& value) {
 
 void FoundBefore::add(std::size_t key, const Value& value) {
   std::vector<Value>& values = values_[key];
-  if (std::find(values.begin(), values.end(), value) != values.end()) return;
+  if (std::ranges::contains(values, value)) return;
   values.insert(value.is_null() ? values.begin() : values.end(), value);
 }
 
@@ -60,7 +60,7 @@ std::vector<std::pair<std::size_t, Value>> FoundBefore::under_way() const {
 std::vector<std::pair<std::size_t, Value>> FoundBefore::foreign() const {
   std::vector<std::pair<std::size_t, Value>> result;
   for (const auto& [key, values] : values_) {
-    const auto found = std::find_if(values.begin(), values.end(), [](const Value& one) { return !one.is_null() && !a_run_may_write(one); });
+    const auto found = std::ranges::find_if(values, [](const Value& one) { return !one.is_null() && !a_run_may_write(one); });
     if (found != values.end()) result.emplace_back(key, *found);
   }
   return result;

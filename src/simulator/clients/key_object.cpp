@@ -19,7 +19,7 @@ void refuse_wrong_members(const Value& step, const std::string& where) {
   if (op != "scan" && op != "read" && op != "delete" && op != "dequeue" && op != "pop" && op != "acquire" && op != "release")
     wanted.emplace_back("value");
   const auto given = [&](const std::string& name) { return step.member(name) != nullptr; };
-  if (std::get<Value::Array>(step.data()).size() != 2 * wanted.size() || !std::all_of(wanted.begin(), wanted.end(), given))
+  if (std::get<Value::Array>(step.data()).size() != 2 * wanted.size() || !std::ranges::all_of(wanted, given))
     throw UsageError(where + "has " + step.to_json() + "; expected the fields " + joined(wanted, ", "));
 }
 
@@ -36,7 +36,7 @@ void refuse_foreign_requests(const run::Plan& plan, const KeyObject& object, boo
     const std::vector<std::string>& known = script->operations();
     for (const Value& step : call.steps() != nullptr ? *call.steps() : Value::Array{call.request}) {
       const Value& op = *step.member("op");
-      if (!known.empty() && !(scans && op == Value("scan")) && !std::binary_search(known.begin(), known.end(), *op.as_string()))
+      if (!known.empty() && !(scans && op == Value("scan")) && !std::ranges::binary_search(known, *op.as_string()))
         throw UsageError(where + "has the operation " + op.to_json() + "; a " + script->name() + " supports " + joined(known, ", "));
       if (object.built_in) refuse_wrong_members(step, where);
     }

@@ -20,7 +20,7 @@ constexpr int kRefusedShare = 6;       // reads may fail for this part of `liven
 bool OpeningReads::need_values(const run::Scenario& config, const run::Plan& plan, const ClientRunHooks& hooks) {
   if (hooks.workload != nullptr) return false;
   const auto reads = [](const run::Call& planned) { return planned.operation != run::Operation::write; };
-  return config.workload.final_reads || config.calls_on_demand() || std::any_of(plan.begin(), plan.end(), reads);
+  return config.workload.final_reads || config.calls_on_demand() || std::ranges::any_of(plan, reads);
 }
 
 OpeningReads::OpeningReads(ClientSessions& sessions, const run::Scenario& config, const run::Plan& plan, const ClientRunHooks& hooks)
@@ -96,7 +96,7 @@ void OpeningReads::end_round() {
   readers_done_ = 0;
   for (const std::size_t key : disputed) found_.forget(key);
   for (std::size_t place = 0; place < readers_.size(); ++place) {
-    std::erase_if(readers_[place].keys, [&](std::size_t key) { return !std::binary_search(disputed.begin(), disputed.end(), key); });
+    std::erase_if(readers_[place].keys, [&](std::size_t key) { return !std::ranges::binary_search(disputed, key); });
     readers_[place].done = 0;
     sessions_.alarm(place).after(config_.settle, [this, place] { read_next(place); });
   }

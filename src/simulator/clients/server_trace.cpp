@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <ostream>
+#include <ranges>
 
 #include "base/text/utf8.hpp"
 #include "src/simulator/runtime/log_secrets.hpp"
@@ -19,7 +20,7 @@ std::map<const run::TraceEvent*, std::vector<std::uint64_t>> quoted_events(const
   std::map<const run::TraceEvent*, std::vector<std::uint64_t>> events;
   for (std::size_t place = 0; place < findings.size(); ++place) {
     for (const run::LogQuote& quote : findings[place].quotes) {
-      const auto found = std::find_if(made.trace.rbegin(), made.trace.rend(), [&](const run::TraceEvent& event) {
+      const auto found = std::ranges::find_if(std::views::reverse(made.trace), [&](const run::TraceEvent& event) {
         return event.what == run::TraceEvent::What::logged && event.at <= quote.at && event.text.contains(quote.text);
       });
       if (found != made.trace.rend()) events[&*found].push_back(place + 1);

@@ -26,14 +26,14 @@ std::vector<Fault> FaultRunner::as_run() const {
   for (std::size_t i = 0; i < schedule_.size(); ++i) {
     if ((i < planned_ && !left_out_.contains(i)) || begun_[i]) all.push_back(schedule_[i]);
   }
-  std::stable_sort(all.begin(), all.end(), [](const Fault& a, const Fault& b) { return a.at < b.at; });
+  std::ranges::stable_sort(all, [](const Fault& a, const Fault& b) { return a.at < b.at; });
   return all;
 }
 
 void FaultRunner::reschedule(const std::vector<Fault>& schedule) {
   planned_ = schedule.size();
   schedule_.resize(planned_), active_.resize(planned_), begun_.resize(planned_);
-  std::copy(schedule.begin(), schedule.end(), schedule_.begin());
+  std::ranges::copy(schedule, schedule_.begin());
 }
 
 std::size_t FaultRunner::add(Fault fault) {

@@ -42,13 +42,13 @@ void MessageFaultLog::add(Fault::Kind kind, Link link, Time amount) {
 void MessageFaultLog::add_old_datagram(Link link, Time now, std::uint32_t nth) {
   Sending& sending = last_repeated_[link];
   move_on(sending, now);
-  if (std::any_of(sending.hits.begin(), sending.hits.end(), [&](std::size_t hit) { return faults_[hit].skip == nth; })) return;
+  if (std::ranges::any_of(sending.hits, [&](std::size_t hit) { return faults_[hit].skip == nth; })) return;
   add(sending, {.kind = Fault::Kind::duplication, .skip = nth}, link);
 }
 
 std::vector<Fault> MessageFaultLog::faults() const {
   std::vector<Fault> sorted = faults_.size() > kFaultsMax ? std::vector<Fault>() : faults_;
-  std::stable_sort(sorted.begin(), sorted.end(), [](const Fault& a, const Fault& b) { return a.at < b.at; });
+  std::ranges::stable_sort(sorted, [](const Fault& a, const Fault& b) { return a.at < b.at; });
   return sorted;
 }
 

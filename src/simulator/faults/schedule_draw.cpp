@@ -27,7 +27,7 @@ class ScheduleDraw {
         draw_stops_for_upgrade(), upgrades = true;
     }
     const auto is_earlier = [](const Fault& one, const Fault& other) { return one.at < other.at; };
-    std::stable_sort(down_.begin(), down_.end(), is_earlier);
+    std::ranges::stable_sort(down_, is_earlier);
     std::vector<Fault> down = within_minority(down_);
     const std::size_t nodes = cluster_.groups().back().first + cluster_.groups().back().size;
     Random lost = random_.fork(kStreamOfLostMessages);
@@ -35,7 +35,7 @@ class ScheduleDraw {
       if (fault.kind == Kind::crash) fault.lost_to = draw_lost_to(faults_, fault, nodes, lost);
     }
     for (const Fault& fault : upgrades ? with_versions(down) : down) schedule_.push_back(fault);
-    std::stable_sort(schedule_.begin(), schedule_.end(), is_earlier);
+    std::ranges::stable_sort(schedule_, is_earlier);
     return std::move(schedule_);
   }
 

@@ -22,7 +22,7 @@ std::optional<std::string_view> text_before(std::span<const std::string_view> ph
   for (const std::string_view phrase : phrases) {
     const std::string_view before = line.substr(0, line.find(phrase));
     const auto denies = [&](std::string_view denial) { return before.ends_with(denial); };
-    if (before.size() < line.size() && std::none_of(std::begin(kDenials), std::end(kDenials), denies)) return before;
+    if (before.size() < line.size() && std::ranges::none_of(kDenials, denies)) return before;
   }
   return std::nullopt;
 }
@@ -78,7 +78,7 @@ bool claims_lead(std::string_view line) {
                                          "gained leadership",
                                          "assuming leadership"};
   std::string lower = in_lower_case(line);
-  std::replace(lower.begin(), lower.end(), '_', ' ');  // as in event=became_leader
+  std::ranges::replace(lower, '_', ' ');  // as in event=became_leader
   // A follower that reports the event says who the leader is, or calls it the new one.
   constexpr std::string_view kEvent[] = {"leader elected"};
   const std::optional<std::string_view> before = text_before(kEvent, lower);

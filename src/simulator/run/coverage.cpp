@@ -32,7 +32,7 @@ std::string_view kind_of(const History& history, OpId op) {
 /// A client may name a node by its number.
 std::string node_named(const Value& name, std::span<const std::string> nodes) {
   const std::string text = plain_name(name);
-  return std::find(nodes.begin(), nodes.end(), "n" + text) != nodes.end() ? "n" + text : text;
+  return std::ranges::contains(nodes, "n" + text) ? "n" + text : text;
 }
 
 /// Whether a transaction began while another one was under way that got its answer. Precondition: the history has times.
@@ -42,9 +42,8 @@ bool has_overlap(const History& history) {
     const OpId op = history.first_of(id_at<TxnId>(i));
     if (history.status(op) != Status::unknown) spans.emplace_back(history.call(op), history.response(op));
   }
-  std::sort(spans.begin(), spans.end());
-  return std::adjacent_find(spans.begin(), spans.end(), [](const auto& one, const auto& next) { return next.first < one.second; }) !=
-         spans.end();
+  std::ranges::sort(spans);
+  return std::ranges::adjacent_find(spans, [](const auto& one, const auto& next) { return next.first < one.second; }) != spans.end();
 }
 
 void add_final_reads(const History& history, const std::function<Coverage::Names(OpId)>& answering, Coverage& coverage) {
@@ -63,12 +62,12 @@ void add_final_reads(const History& history, const std::function<Coverage::Names
     Coverage::Names &known = written[history.key(op)], nodes = answering(op);
     if (nodes.empty()) nodes = {"?"};
     for (std::string& node : nodes) {
-      if (std::find(known.begin(), known.end(), node) == known.end()) known.push_back(std::move(node));
+      if (!std::ranges::contains(known, node)) known.push_back(std::move(node));
     }
   }
   for (auto& [key, nodes] : written) {
     coverage.written_keys.add({1, nodes.empty() ? 0U : 1U});
-    std::sort(nodes.begin(), nodes.end());
+    std::ranges::sort(nodes);
     coverage.final_reads[plain_name(history.key_name(key))] = std::move(nodes);
   }
 }
@@ -78,7 +77,7 @@ void add_final_reads(const History& history, const std::function<Coverage::Names
 void Coverage::count(std::string_view kind, Outcome outcome, const Names& asked, const Names& answering, bool final) {
   entry_for(operations, kind).add({1, outcome != Outcome::none ? 1U : 0U});
   for (const std::string& name : asked) {
-    const bool answered = outcome != Outcome::none && std::find(answering.begin(), answering.end(), name) != answering.end();
+    const bool answered = outcome != Outcome::none && std::ranges::contains(answering, name);
     const bool served = answered && outcome == Outcome::ok;
     OfNode& node = entry_for(nodes, name, kNodesMax);
     entry_for(node.operations, kind).add({1, served ? 1U : 0U});
@@ -95,10 +94,10 @@ void Coverage::drop_unasked_roles(const Cluster& cluster) {
   if (!cluster.has_roles()) return;
   const std::vector<std::string> names = cluster.names();
   const auto is_asked = [&](const std::string& name) { return nodes.contains(name) && !nodes.at(name).operations.empty(); };
-  if (std::none_of(names.begin(), names.end(), is_asked)) return;
+  if (std::ranges::none_of(names, is_asked)) return;
   for (const Cluster::Group& group : cluster.groups()) {
     const auto own = std::span(names.data(), names.size()).subspan(group.first, group.size);
-    if (std::any_of(own.begin(), own.end(), is_asked)) continue;
+    if (std::ranges::any_of(own, is_asked)) continue;
     for (const std::string& name : own) nodes.erase(name);
     if (group.takes_faults()) left_out[std::string(kUnaskedRole) + group.role->name] = 1;
   }
@@ -208,7 +207,7 @@ Coverage coverage_of(const History& history, std::span<const std::string> nodes,
   }
   if (history.transactional() && history.timed()) coverage.overlaps = {1, has_overlap(history) ? 1U : 0U};
   const auto is_known = [&](const std::string& node) { return coverage.nodes.contains(node); };
-  if ((coverage.nodes.empty() && contacts) || std::any_of(nodes.begin(), nodes.end(), is_known)) {
+  if ((coverage.nodes.empty() && contacts) || std::ranges::any_of(nodes, is_known)) {
     for (const std::string& node : nodes) coverage.nodes[node];
   }
   const auto answering = [&](OpId op) { return names(op, &Contacts::heard); };

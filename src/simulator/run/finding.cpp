@@ -28,7 +28,7 @@ std::string_view name_of(Grade grade) {
 }
 
 const Finding* first_of(const std::vector<Finding>& findings, Grade grade) {
-  const auto found = std::find_if(findings.begin(), findings.end(), [&](const Finding& finding) { return finding.grade == grade; });
+  const auto found = std::ranges::find_if(findings, [&](const Finding& finding) { return finding.grade == grade; });
   return found == findings.end() ? nullptr : &*found;
 }
 

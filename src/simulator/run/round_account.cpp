@@ -66,7 +66,7 @@ class RoundWords {
       if (update.is_acknowledged == acknowledged) values.push_back(update.value);
     }
     if (values.empty()) return "";
-    const bool have_values = std::find(values.begin(), values.end(), "") == values.end();
+    const bool have_values = !std::ranges::contains(values, "");
     const std::string what = have_values ? some_of(values) : std::to_string(values.size()) + (values.size() == 1 ? " update" : " updates");
     return (acknowledged ? "clients wrote " : "clients may have written ") + what;
   }
@@ -114,10 +114,10 @@ std::vector<std::uint64_t> rounds_near(std::span<const RoundAccount> rounds, std
     }
     by_distance.emplace_back(distance, place);
   }
-  std::sort(by_distance.begin(), by_distance.end());
+  std::ranges::sort(by_distance);
   std::vector<std::uint64_t> places;
   for (std::size_t i = 0; i < std::min(kNearMax, by_distance.size()); ++i) places.push_back(by_distance[i].second);
-  std::sort(places.begin(), places.end());
+  std::ranges::sort(places);
   return places;
 }
 

@@ -27,8 +27,8 @@ void Flood::take_sample(const std::string& what, std::string_view bytes) {
   ++sample.count;
   if (bytes.size() > 1) sample.last = traffic_text(bytes, kShownMax);  // a line break may be a write of its own
   if (excess_ <= limit_) return;
-  const auto& [who, most] = *std::max_element(samples_.begin(), samples_.end(),
-                                              [](const auto& one, const auto& other) { return one.second.count < other.second.count; });
+  const auto& [who, most] =
+      *std::ranges::max_element(samples_, [](const auto& one, const auto& other) { return one.second.count < other.second.count; });
   complaint_ = "too many messages: after " + milliseconds_text(counted_until_) + ", the run had sent " + std::to_string(limit_) +
                " more messages than its budget allows (the budget grows with simulated time and completed operations). "
                "The most frequent traffic: " +

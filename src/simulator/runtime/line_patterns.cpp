@@ -22,7 +22,7 @@ bool looks_like_expression(std::string pattern) {
   replace_all(pattern, std::string(Secrets::kHidden), "secret");  // as in a saved configuration
   constexpr std::string_view kSigns[] = {".*", ".+", "|", "\\", "[0-9", "[a-z", "[A-Z", "[^", "(?"};
   return pattern.starts_with('^') || pattern.ends_with('$') || pattern.starts_with('*') || pattern.ends_with('*') ||
-         std::any_of(std::begin(kSigns), std::end(kSigns), [&](std::string_view sign) { return pattern.contains(sign); });
+         std::ranges::any_of(kSigns, [&](std::string_view sign) { return pattern.contains(sign); });
 }
 
 bool has_flags(const std::string& pattern) {
@@ -59,7 +59,7 @@ std::string pattern_of_word(const std::string& word) {
 
 std::string plain_pattern(std::string text) {
   const auto has_meaning = [](char letter) { return std::string_view("\\^$*+?()[]{}|").contains(letter); };
-  std::replace_if(text.begin(), text.end(), has_meaning, '.');
+  std::ranges::replace_if(text, has_meaning, '.');
   return text;
 }
 
@@ -88,7 +88,7 @@ Result<LinePatterns, std::string> LinePatterns::of(const std::vector<std::string
       const auto compiled = compiled_expression(pattern.substr(1, pattern.size() - 2));
       if (!compiled) return Unexpected(found + "a regular expression in the syntax of grep -E (" + compiled.error() + ")");
       all.searches_.emplace_back([expression = *compiled](std::string line) {
-        std::replace(line.begin(), line.end(), '\0', ' ');
+        std::ranges::replace(line, '\0', ' ');
         regmatch_t match{};
         return regexec(expression.get(), line.c_str(), 1, &match, 0) == 0 ? static_cast<std::size_t>(match.rm_so) : std::string::npos;
       });
@@ -117,7 +117,7 @@ Result<LineGroups, std::string> LineGroups::of(const std::string& pattern) {
     return Unexpected(found + "one or two capture groups in parentheses, but the pattern has " + std::to_string(expression->re_nsub));
   LineGroups groups;
   groups.search_ = [expression](std::string line) {
-    std::replace(line.begin(), line.end(), '\0', ' ');
+    std::ranges::replace(line, '\0', ' ');
     std::array<regmatch_t, 1 + kGroupsMax> matches{};
     std::vector<std::string> captured;
     // A search without groups is much faster, and most lines do not match.

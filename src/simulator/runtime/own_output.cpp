@@ -17,7 +17,7 @@ constexpr int kOutputDepthMax = 4;
 bool has_output_name(std::string_view name) {
   static constexpr std::array<std::string_view, 5> kEndings{".jsonl", ".rec", ".trace", ".html", ".log"};
   return name == "__pycache__" || name == "clio-gate" || name.starts_with(".clio-") || name.starts_with(".latest-") ||
-         std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) { return name.ends_with(ending); });
+         std::ranges::any_of(kEndings, [&](std::string_view ending) { return name.ends_with(ending); });
 }
 
 /// Histories and traces may have any name.

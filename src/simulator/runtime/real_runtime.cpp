@@ -359,7 +359,7 @@ class RealRuntime final : public Runtime {
 
   /// All reserved ports have five digits, so the length of a message stays.
   void translate(const std::string& name, std::span<char> bytes) const {
-    if (std::find(links_.translated.begin(), links_.translated.end(), name) == links_.translated.end()) return;
+    if (!std::ranges::contains(links_.translated, name)) return;
     std::string text(bytes.data(), bytes.size());
     const auto address = [](std::uint16_t port) { return "127.0.0.1:" + std::to_string(port); };
     for (const auto& [port, front] : fronts_) {
@@ -374,7 +374,7 @@ class RealRuntime final : public Runtime {
     for (const RealProcess* running : processes_) {
       const std::optional<std::size_t> node = running->node();
       const std::vector<std::uint64_t> sockets = node ? running->process.sockets() : std::vector<std::uint64_t>();
-      if (std::find(sockets.begin(), sockets.end(), connection) != sockets.end()) return static_cast<run::Endpoint>(*node);
+      if (std::ranges::contains(sockets, connection)) return static_cast<run::Endpoint>(*node);
     }
     return std::nullopt;
   }
@@ -388,7 +388,7 @@ class RealRuntime final : public Runtime {
       for (const std::uint64_t socket : running->process.sockets()) nodes[socket] = *running->node();
     }
     for (const Crossing& crossing : crossings(nodes)) {
-      const auto own = std::find_if(own_ports_.begin(), own_ports_.end(), [&](const auto& port) { return port.second == crossing.port; });
+      const auto own = std::ranges::find_if(own_ports_, [&](const auto& port) { return port.second == crossing.port; });
       const std::pair between(crossing.from, crossing.to);
       auto& known = bypasses_.try_emplace(own == own_ports_.end() ? std::nullopt : std::optional(own->first.first), between).first->second;
       known = std::min(known, between);  // so that runs say the same
@@ -404,7 +404,7 @@ class RealRuntime final : public Runtime {
 
   /// A node without processes refuses connections, so that clients know that their request has not arrived.
   void open_fronts(std::optional<std::size_t> node) {
-    const bool runs = std::any_of(processes_.begin(), processes_.end(), [&](const RealProcess* one) { return one->node() == node; });
+    const bool runs = std::ranges::any_of(processes_, [&](const RealProcess* one) { return one->node() == node; });
     try {
       for (const auto& [port, front] : fronts_) {
         if (port.second == node) front->proxy.set_open(runs);

@@ -33,7 +33,7 @@ std::string quoted_lines(const std::vector<std::string>& lines, const std::strin
   constexpr std::size_t kShownMax = 500;
   std::string text;
   for (const std::string& line : lines) text += "\n" + indent + shortened(line, kShownMax);
-  std::replace(text.begin(), text.end(), '\t', ' ');
+  std::ranges::replace(text, '\t', ' ');
   return text;
 }
 

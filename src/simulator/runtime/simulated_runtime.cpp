@@ -166,7 +166,7 @@ class SimulatedRuntime final : public Runtime {
   std::uint16_t own_port(const std::string& name, std::size_t node) override {
     constexpr std::size_t kFirstSimulatedPort = 20'000, kPortsPerName = 100;
     static_assert(run::kNodesMax <= kPortsPerName);
-    const auto order = static_cast<std::size_t>(std::find(port_names_.begin(), port_names_.end(), name) - port_names_.begin());
+    const auto order = static_cast<std::size_t>(std::ranges::find(port_names_, name) - port_names_.begin());
     if (order == port_names_.size()) port_names_.push_back(name);
     const auto port = static_cast<std::uint16_t>(kFirstSimulatedPort + order * kPortsPerName + node);
     simulator_->assign_port(port, static_cast<HostId>(node));

@@ -31,13 +31,12 @@ Cluster::Cluster(std::size_t nodes, const Roles& roles) : roles_(roles) {
 }
 
 std::size_t Cluster::place_of(Node node) const {
-  const auto after = std::partition_point(groups_.begin(), groups_.end(), [&](const Group& group) { return group.first <= index(node); });
+  const auto after = std::ranges::partition_point(groups_, [&](const Group& group) { return group.first <= index(node); });
   return static_cast<std::size_t>(after - groups_.begin()) - 1;
 }
 
 const Cluster::Group* Cluster::group_named(std::string_view role) const {
-  const auto found =
-      std::find_if(groups_.begin(), groups_.end(), [&](const Group& group) { return group.role != nullptr && group.role->name == role; });
+  const auto found = std::ranges::find_if(groups_, [&](const Group& group) { return group.role != nullptr && group.role->name == role; });
   return found == groups_.end() ? nullptr : &*found;
 }
 

@@ -16,7 +16,7 @@ namespace clio::run {
 [[nodiscard]] inline std::size_t dealt(std::string_view name, std::uint64_t turn, std::size_t count) {
   Random shuffle = Random(hash_of(name)).fork(turn / count);
   std::vector<std::size_t> deck(count);
-  std::iota(deck.begin(), deck.end(), 0);
+  std::iota(deck.begin(), deck.end(), 0);  // NOLINT(modernize-use-ranges)
   for (std::size_t left = count; left > 1; --left) std::swap(deck[left - 1], deck[shuffle.below(left)]);
   return deck[turn % count];
 }

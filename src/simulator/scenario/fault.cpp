@@ -126,7 +126,7 @@ std::vector<Node> nodes_hit(const Fault& fault, std::size_t nodes) {
   const bool is_round = fault.kind == Fault::Kind::round;
   if (!is_round && fault.kind != Fault::Kind::partition) return fault.nodes;
   const auto is_cut = [&](Node from, Node to) {
-    if (!fault.blocked.empty()) return std::binary_search(fault.blocked.begin(), fault.blocked.end(), std::pair(from, to));
+    if (!fault.blocked.empty()) return std::ranges::binary_search(fault.blocked, std::pair(from, to));
     return fault.cut == Cut::symmetric && fault.other_side.empty() && fault.side.contains(from) != fault.side.contains(to);
   };
   std::vector<Node> cut_off;
@@ -144,7 +144,7 @@ Fault::Links links_of_node(Node node, std::size_t nodes) {
   for (std::size_t other = 0; other < nodes; ++other) {
     if (node_at(other) != node) links.insert(links.end(), {{node, node_at(other)}, {node_at(other), node}});
   }
-  std::sort(links.begin(), links.end());
+  std::ranges::sort(links);
   return links;
 }
 

@@ -257,7 +257,7 @@ std::vector<FaultType> written_fault_types() {
 
 void add_implied_members(FaultType& type) {
   std::string stem(type.name);
-  std::replace(stem.begin(), stem.end(), '-', '_');
+  std::ranges::replace(stem, '-', '_');
   const FaultSubjects listed = (type.in_store ? kOfStore : 0) | (type.in_servers ? kOfServers : 0);
   if (type.pace.every != nullptr) type.members.push_back({stem + "_every", type.pace.every, type.scheduled});
   if (type.pace.length != nullptr) type.members.push_back({stem + "_for", type.pace.length, type.scheduled});
@@ -277,7 +277,7 @@ std::span<const FaultType> fault_table() {
 
 const FaultType& type_of(Fault::Kind kind) {
   const std::span<const FaultType> table = fault_table();
-  const auto found = std::find_if(table.begin(), table.end(), [&](const FaultType& type) { return type.kind == kind; });
+  const auto found = std::ranges::find_if(table, [&](const FaultType& type) { return type.kind == kind; });
   CLIO_ASSERT(found != table.end());
   return *found;
 }
@@ -321,7 +321,7 @@ const std::vector<const FaultMember*>& fault_members() {
     const auto place = [&](const FaultMember* member) {
       return std::visit([&](auto field) -> const void* { return &(faults.*field); }, member->field);
     };
-    std::sort(members.begin(), members.end(), [&](const FaultMember* one, const FaultMember* other) { return place(one) < place(other); });
+    std::ranges::sort(members, [&](const FaultMember* one, const FaultMember* other) { return place(one) < place(other); });
     return members;
   }();
   return kMembers;

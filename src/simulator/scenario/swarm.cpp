@@ -27,13 +27,13 @@ constexpr Measure kMeasures[] = {{"scale", &Swarm::scale, kScaleMin},
 constexpr std::string_view kEpisodeItems[] = {"-episodes", "episodes=sticky", "episodes=moving"};  // in the order of Swarm::Episodes
 
 const Swarm::Kind* kind_named(const std::vector<Swarm::Kind>& kinds, std::string_view name) {
-  const auto found = std::find_if(kinds.begin(), kinds.end(), [&](const Swarm::Kind& kind) { return kind.name == name; });
+  const auto found = std::ranges::find_if(kinds, [&](const Swarm::Kind& kind) { return kind.name == name; });
   return found == kinds.end() ? nullptr : &*found;
 }
 
 bool fixes_part_of_pace(const Swarm& swarm, Time Faults::* FaultType::Pace::* part) {
   const auto is_fixed = [&](const FaultType& type) {
-    return std::any_of(type.members.begin(), type.members.end(), [&](const FaultMember& member) {
+    return std::ranges::any_of(type.members, [&](const FaultMember& member) {
       return member.field == decltype(member.field)(type.pace.*part) && swarm.fixed.contains(member.name);
     });
   };
@@ -47,12 +47,12 @@ bool Swarm::has_fixed_length() const { return fixes_part_of_pace(*this, &FaultTy
 
 bool Swarm::names(std::string_view name) const {
   const std::vector<std::string> items = split_at_commas(list);
-  return allows(name) && std::find(items.begin(), items.end(), name) != items.end();
+  return allows(name) && std::ranges::contains(items, name);
 }
 
 bool Swarm::permits_episodes() const {
   const std::vector<std::string> items = split_at_commas(list);
-  return allows("partition") && std::find(items.begin(), items.end(), "-hold") == items.end() && !only_rounds && !has_fixed_pace();
+  return allows("partition") && !std::ranges::contains(items, "-hold") && !only_rounds && !has_fixed_pace();
 }
 
 bool Swarm::names_timed_fault() const {
@@ -84,14 +84,13 @@ std::string Swarm::text() const {
 
 bool names_swarm(std::string_view list, bool or_rounds) {
   const std::vector<std::string> items = split_at_commas(list);
-  return std::any_of(items.begin(), items.end(),
-                     [&](const std::string& item) { return item == "swarm" || (or_rounds && item == kRoundsName); });
+  return std::ranges::any_of(items, [&](const std::string& item) { return item == "swarm" || (or_rounds && item == kRoundsName); });
 }
 
 bool is_word_of_swarm(std::string_view word) {
   // A stored list may name the moments at which faults are aimed. They select nothing.
   constexpr std::string_view kWords[] = {kRoundsName, "hold", "with-clients", "at-leader", "at-election", "at-sync", "at-log"};
-  return std::find(std::begin(kWords), std::end(kWords), word) != std::end(kWords);
+  return std::ranges::contains(kWords, word);
 }
 
 Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<Swarm::Kind>& offered) {
@@ -102,15 +101,14 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
     std::erase(item, ' ');
     const std::size_t equals = item.find('=');
     const std::string parameter = equals == std::string::npos ? "" : item.substr(0, equals), value = item.substr(equals + 1);
-    const auto* const measure =
-        std::find_if(std::begin(kMeasures), std::end(kMeasures), [&](const Measure& one) { return one.name == parameter; });
+    const auto* const measure = std::ranges::find_if(kMeasures, [&](const Measure& one) { return one.name == parameter; });
     if (measure != std::end(kMeasures)) {
       Time& time = swarm.*measure->member;
       if (read_number_text(value, time) && time >= measure->least && time <= kScaleMax) continue;
       return Unexpected(("found \"" + item).append("\"; expected ").append(parameter) + "= with a time from " +
                         (measure->least == kScaleMin ? "1ms" : "100us") + " to 60s");
     }
-    const auto* const episodes = std::find(std::begin(kEpisodeItems), std::end(kEpisodeItems), item);
+    const auto* const episodes = std::ranges::find(kEpisodeItems, item);
     if (episodes != std::end(kEpisodeItems) && kind_named(offered, "episodes") == nullptr) {  // a fault of the user's may have this name
       swarm.episodes = static_cast<Swarm::Episodes>(episodes - std::begin(kEpisodeItems));
       continue;
@@ -145,7 +143,7 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
                         " (prefix a fault with - to exclude it), or a parameter with a value, such as down_max=1");
     }
   }
-  swarm.only_rounds = std::find(said.begin(), said.end(), "swarm") == said.end();
+  swarm.only_rounds = !std::ranges::contains(said, "swarm");
   for (const Swarm::Kind& kind : offered) {
     if (added.contains(kind.name) && left_out.contains(kind.name))
       return Unexpected("found both \"" + kind.name + "\" and \"-" + kind.name + "\"; expected only one of them");

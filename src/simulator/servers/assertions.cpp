@@ -57,7 +57,7 @@ Assertions::Assertions(const std::vector<std::string>& fail_on, const LogRules& 
 
 std::string Assertions::prepare(const std::string& title) {
   std::string name = title + ".jsonl";
-  std::replace(name.begin(), name.end(), ' ', '-');
+  std::ranges::replace(name, ' ', '-');
   look();
   finders_.erase(title);
   rules_.begin_life(title);

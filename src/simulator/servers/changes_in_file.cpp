@@ -67,8 +67,7 @@ void add_names_of_changes(Members& file, std::vector<std::string>& faults) {
   const auto has_members = [](const nlohmann::ordered_json& role) { return Members(role, "roles").find(run::kMembersName) != nullptr; };
   if (roles != nullptr && file.find(run::kMembersName) != nullptr)
     throw WrongMember{R"(a file with "roles" cannot have "members" at the top level; move "members" into a role)"};
-  if (roles != nullptr ? std::any_of(roles->begin(), roles->end(), has_members) : file.find(run::kMembersName) != nullptr)
-    add(run::kMembersName);
+  if (roles != nullptr ? std::ranges::any_of(*roles, has_members) : file.find(run::kMembersName) != nullptr) add(run::kMembersName);
   if (file.find(run::kVersionsName) != nullptr) add(run::kVersionsName);
 }
 

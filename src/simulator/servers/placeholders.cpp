@@ -26,7 +26,7 @@ constexpr std::string_view kGuessedPlaceholders[] = {"data", "dir", "datadir", "
 std::vector<std::string> port_prefixes(const Launch& launch) {
   std::vector<std::string> prefixes{"", "peer_"};
   for (const std::string& port : launch.ports) {
-    if (std::find(prefixes.begin(), prefixes.end(), port + "_") == prefixes.end()) prefixes.push_back(port + "_");
+    if (!std::ranges::contains(prefixes, port + "_")) prefixes.push_back(port + "_");
   }
   return prefixes;
 }
@@ -46,7 +46,7 @@ bool looks_like_placeholder(std::string_view word, const std::vector<std::string
     return name == "id" ? plain == name : one_typo_apart(plain, names::plain_word(name));  // {i} and {pid} are somebody's variables
   };
   const auto is_port = [&](std::string_view form) { return word.ends_with("_" + std::string(form)); };
-  return std::any_of(known.begin(), known.end(), is_near) || std::any_of(std::begin(kPortForms), std::end(kPortForms), is_port);
+  return std::ranges::any_of(known, is_near) || std::ranges::any_of(kPortForms, is_port);
 }
 
 /// {other_ids} may be text of the command, such as a variable of Python. So the lists that begin with "other_" are placeholders only

@@ -25,9 +25,7 @@ const run::FaultType* server_fault_of(std::string_view item) {
     return member.name == item.substr(0, equals) && (member.subjects & run::kOfServers) != 0;
   };
   for (const run::FaultType& type : run::fault_table()) {
-    if (equals == std::string_view::npos ? type.in_servers && type.name == item
-                                         : std::any_of(type.members.begin(), type.members.end(), is_set))
-      return &type;
+    if (equals == std::string_view::npos ? type.in_servers && type.name == item : std::ranges::any_of(type.members, is_set)) return &type;
   }
   return nullptr;
 }
@@ -45,7 +43,7 @@ std::string needs_simulator(std::string_view kind) { return "the \"" + std::stri
 std::string no_server_fault(std::string_view item, RuntimeKind runtime, const std::vector<std::string>& own) {
   const std::size_t equals = item.find('=');
   std::string member(item.substr(0, equals));
-  std::replace(member.begin(), member.end(), '-', '_');
+  std::ranges::replace(member, '-', '_');
   if (server_fault_of(member + "=") != nullptr) {
     const char* const value = run::faults_named(member + "=0.5")                        ? "a fraction from 0 to 1"
                               : faults_in_microseconds(member + "=1s").ends_with("=1s") ? "a whole number"
@@ -98,15 +96,15 @@ Result<std::string, std::string> item_of_store(const std::string& item, RuntimeK
 }
 
 /// A server file may define a fault of this name.
-bool has_own_rounds(const std::vector<std::string>& own) { return std::find(own.begin(), own.end(), run::kRoundsName) != own.end(); }
+bool has_own_rounds(const std::vector<std::string>& own) { return std::ranges::contains(own, run::kRoundsName); }
 
 Result<run::Faults, std::string> swarm_of_servers(const std::string& list, RuntimeKind runtime, const std::vector<std::string>& own) {
   const bool simulated = runtime == RuntimeKind::sim;
   const std::vector<std::string> items = split_at_commas(list);
-  const auto has = [&](std::string_view item) { return std::find(items.begin(), items.end(), item) != items.end(); };
+  const auto has = [&](std::string_view item) { return std::ranges::contains(items, item); };
   std::vector<run::Swarm::Kind> kinds;
   for (const run::FaultType& type : run::fault_table()) {
-    if (!type.in_servers || !runtime_has(runtime, type) || std::find(own.begin(), own.end(), type.name) != own.end()) continue;
+    if (!type.in_servers || !runtime_has(runtime, type) || std::ranges::contains(own, type.name)) continue;
     // A store that cannot have crashes or slow disks cannot have these either.
     const bool is_unfit = (type.kind == run::Fault::Kind::restart && (has("-crash") || has("-kill"))) ||
                           (type.kind == run::Fault::Kind::stall && has("-disk"));
@@ -139,8 +137,7 @@ bool is_name_of_fault(std::string_view word) {
   constexpr std::string_view kOthers[] = {"none", "all", "swarm"};
   const run::FaultType* const type = run::fault_type_named(word);
   if (type != nullptr) return type->kind != run::Fault::Kind::round && !type->is_late;  // a server file may use these names
-  return std::find(std::begin(kOthers), std::end(kOthers), word) != std::end(kOthers) ||
-         (run::is_word_of_swarm(word) && word != run::kRoundsName);
+  return std::ranges::contains(kOthers, word) || (run::is_word_of_swarm(word) && word != run::kRoundsName);
 }
 
 Result<run::Faults, std::string> faults_of_servers(std::string_view list, RuntimeKind runtime, const OwnFaultNames& own_faults) {
@@ -154,8 +151,8 @@ Result<run::Faults, std::string> faults_of_servers(std::string_view list, Runtim
         if (is_in_swarm(runtime, type) && !type.is_late) items.emplace_back(type.in_servers.value_or(""));
       }
       commands = own;
-    } else if (std::find(own.begin(), own.end(), item) != own.end()) {
-      if (std::find(commands.begin(), commands.end(), item) == commands.end()) commands.push_back(item);
+    } else if (std::ranges::contains(own, item)) {
+      if (!std::ranges::contains(commands, item)) commands.push_back(item);
     } else if (Result<std::string, std::string> sets = item_of_store(run::in_table_words(item), runtime, own)) {
       items.push_back(*sets);
     } else {

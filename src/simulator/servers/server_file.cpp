@@ -59,7 +59,7 @@ Launch::Texts files_of_process(Members& process) {
     std::string text = content.is_string() ? content.get<std::string>() : "";
     if (!content.is_string()) {
       const auto is_line = [](const LaunchJson& line) { return line.is_string(); };
-      if (!content.is_array() || !std::all_of(content.begin(), content.end(), is_line))
+      if (!content.is_array() || !std::ranges::all_of(content, is_line))
         expected(process.path("files") + "." + name, content, "a string or an array of lines");
       for (const LaunchJson& line : content) text += line.get<std::string>() + "\n";
     }
@@ -146,7 +146,7 @@ std::vector<Launch::OwnFault> own_faults_in(Members& file, run::Roles& roles) {
 void expect_free_placeholder(const Launch& launch, const std::string& name, const std::string& where) {
   expect_plain_name(name, where);
   const std::vector<std::string> taken = placeholder_names(launch);
-  if (std::find(taken.begin(), taken.end(), name) != taken.end()) expected(where, name, "a name that is not already a placeholder");
+  if (std::ranges::contains(taken, name)) expected(where, name, "a name that is not already a placeholder");
 }
 
 void add_choices(Launch& launch, Members& file) {
@@ -191,7 +191,7 @@ std::vector<std::size_t> counts_in(Members& role) {
   if (given == nullptr) return {container_count_in(role)};
   const LaunchJson list = given->is_array() ? *given : LaunchJson::array({*given});
   const auto is_count = [](const LaunchJson& count) { return count.is_number_unsigned() && count >= 1 && count <= kNodesOfRolesMax; };
-  if (list.empty() || !std::all_of(list.begin(), list.end(), is_count))
+  if (list.empty() || !std::ranges::all_of(list, is_count))
     expected(role.path("nodes"), *given, "a number from 1 to " + std::to_string(kNodesOfRolesMax) + ", or a list of such numbers");
   return list;
 }
@@ -336,7 +336,7 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
   if (!roles.empty()) add_roles(launch, file);
   for (const std::string& port : launch.ports) expect_plain_name(port, "an entry of ports");
   for (const std::string& port : launch.translated_ports) {
-    if (port != "peer" && std::find(launch.ports.begin(), launch.ports.end(), port) == launch.ports.end())
+    if (port != "peer" && !std::ranges::contains(launch.ports, port))
       expected("an entry of translated_ports", port, R"("peer" or a name that is listed in "ports")");
   }
   add_lists(launch, file);

@@ -32,7 +32,7 @@ Launch::Texts environment_of_node(const Launch& launch, std::size_t node, const 
     }
   }
   const auto is_buffering = [](const auto& variable) { return variable.first == "PYTHONUNBUFFERED"; };
-  if (std::none_of(environment.begin(), environment.end(), is_buffering))
+  if (std::ranges::none_of(environment, is_buffering))
     environment.emplace_back("PYTHONUNBUFFERED", "1");  // or what a server prints is lost in a crash
   return environment;
 }

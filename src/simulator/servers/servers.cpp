@@ -530,7 +530,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       met_.back().fault.at = really(fault.at);
       return events_.trace_fault(fault, true, met_.back().event + 1, round);
     }
-    Met& met = *std::find_if(met_.begin(), met_.end(), [&](const Met& one) { return one.planned == &fault; });
+    Met& met = *std::ranges::find_if(met_, [&](const Met& one) { return one.planned == &fault; });
     met.fault.until = fault.until > fault.at ? really(fault.until) : met.fault.at;
     met.over = true;
     events_.trace_fault(fault, false, met.event + 1, round);

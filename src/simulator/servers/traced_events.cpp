@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 #include <utility>
 
 #include "src/support/text/masked_line.hpp"
@@ -12,7 +13,7 @@ namespace clio {
 void TracedEvents::add(run::TraceEvent event) {
   constexpr std::size_t kMessageBytesMax = std::size_t{256} << 20;
   if ((message_bytes_ += event.bytes.size()) > kMessageBytesMax) std::string().swap(event.bytes);
-  const auto before = std::find_if(events_.rbegin(), events_.rend(), [&](const run::TraceEvent& one) { return one.at <= event.at; });
+  const auto before = std::ranges::find_if(std::views::reverse(events_), [&](const run::TraceEvent& one) { return one.at <= event.at; });
   events_.insert(before.base(), std::move(event));
 }
 

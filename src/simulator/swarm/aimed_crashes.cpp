@@ -48,7 +48,7 @@ AimedCrashes::AimedCrashes(const Scenario& scenario, const Membership& members, 
     const Fault& fault = schedule[number];
     if (fault.kind != Fault::Kind::crash || fault.in_sync) continue;
     const auto is_simultaneous = [&](const Fault& other) { return &other != &fault && other.takes_node_down() && other.at == fault.at; };
-    const auto [first, end] = std::equal_range(schedule.begin(), schedule.end(), fault, is_earlier);
+    const auto [first, end] = std::ranges::equal_range(schedule, fault, is_earlier);
     if (random_.chance(faults.aimed) && std::none_of(first, end, is_simultaneous)) wait(fault, number);
   }
 }
@@ -64,7 +64,7 @@ void AimedCrashes::requested(std::size_t session, Node node) {
 
 void AimedCrashes::sent_to_peer(Time now, Node node) {
   const auto is_at_node = [node](const auto& update) { return update.second == node; };
-  if (node != last_acknowledger_ || std::none_of(updates_.begin(), updates_.end(), is_at_node)) return;
+  if (node != last_acknowledger_ || std::ranges::none_of(updates_, is_at_node)) return;
   Waiting* const waiting = due_crash(now);
   if (waiting == nullptr || waiting->messages_until_crash == 0) return;
   if (--waiting->messages_until_crash == 0) strike(now, node, *waiting);
@@ -139,7 +139,7 @@ void AimedCrashes::strike(Time now, Node node, Waiting& waiting) {
   crash.until = std::min(*latest, at + length);
   if (crash.nodes.empty()) crash.nodes = {node};
   if (std::count(crash.nodes.begin(), crash.nodes.end(), node) == 0) crash.nodes.front() = node;
-  std::sort(crash.nodes.begin(), crash.nodes.end());
+  std::ranges::sort(crash.nodes);
   crash.lost_to = draw_lost_to(scenario_.faults, crash, scenario_.nodes, random_);
   if (waiting.number) runner_.leave_out(*waiting.number);
   const std::optional<std::size_t> replaced = waiting.number;

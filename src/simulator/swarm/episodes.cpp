@@ -48,7 +48,7 @@ class EpisodeDraw {
     made_.duration = std::min(now_, scenario_.duration);
     std::erase_if(made_.schedule, [&](const Fault& fault) { return fault.at >= made_.duration; });
     for (Fault& fault : made_.schedule) fault.until = std::min(fault.until, made_.duration);
-    std::stable_sort(made_.schedule.begin(), made_.schedule.end(), [](const Fault& a, const Fault& b) { return a.at < b.at; });
+    std::ranges::stable_sort(made_.schedule, [](const Fault& a, const Fault& b) { return a.at < b.at; });
     return std::move(made_);
   }
 
@@ -110,7 +110,7 @@ class EpisodeDraw {
     draw_chain({.length_min = 4, .length_max = 9, .same_session = 0.55, .at_victim = 0, .overwrite = 0.35});
     const Time began = now_;
     const auto is_of_first_writer = [&](const Hop& hop) { return hop.session == chain_.front().session; };
-    const auto second = std::find_if_not(chain_.begin(), chain_.end(), is_of_first_writer);
+    const auto second = std::ranges::find_if_not(chain_, is_of_first_writer);
     if (second != chain_.end() && random_.chance(0.6)) hold(group_.node(second->session), NodeSet().with(group_.node(victim_)));
     write_chain();
     crash(victim_, began - 1, now_);
@@ -263,7 +263,7 @@ class EpisodeDraw {
     std::vector<Key> keys;
     for (auto hop = chain_.rbegin(); hop != chain_.rend(); ++hop) {
       const Key key = key_of(*hop);
-      if (std::find(keys.begin(), keys.end(), key) == keys.end()) keys.push_back(key);
+      if (!std::ranges::contains(keys, key)) keys.push_back(key);
     }
     return keys;
   }

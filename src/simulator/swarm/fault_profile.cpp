@@ -447,7 +447,7 @@ std::vector<std::string_view> lasting_kinds(const Faults& faults) {
   for (const FaultType& type : fault_table()) {
     const bool is_counted =
         type.kind == Fault::Kind::threads || type.chance.ratio != nullptr || (type.pace.every != nullptr && faults.*type.pace.every != 0);
-    if (!is_counted && std::any_of(type.members.begin(), type.members.end(), is_set)) names.push_back(type.name);
+    if (!is_counted && std::ranges::any_of(type.members, is_set)) names.push_back(type.name);
   }
   return names;
 }

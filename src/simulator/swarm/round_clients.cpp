@@ -94,7 +94,7 @@ void RoundClients::send(Time at, Call call) {
 
 std::vector<std::size_t> RoundClients::some_sessions(std::size_t count) {
   std::vector<std::size_t> all(sessions_.size());
-  std::iota(all.begin(), all.end(), 0);
+  std::iota(all.begin(), all.end(), 0);  // NOLINT(modernize-use-ranges)
   for (std::size_t i = 0; i < count; ++i) std::swap(all[i], all[i + random_.below(all.size() - i)]);
   all.resize(count);
   return all;

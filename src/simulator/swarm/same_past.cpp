@@ -62,7 +62,7 @@ bool hits_disks(const Scenario& scenario) {
   if (faults.forgets != 0) return true;
   if (scenario.schedule) return std::any_of(scenario.schedule->begin(), scenario.schedule->end(), std::mem_fn(&Fault::is_of_disk));
   const std::vector<Fault::Kind> kinds = recurring_kinds(faults, /*managed=*/true);
-  return std::any_of(kinds.begin(), kinds.end(), [](Fault::Kind kind) { return Fault{.kind = kind}.is_of_disk(); });
+  return std::ranges::any_of(kinds, [](Fault::Kind kind) { return Fault{.kind = kind}.is_of_disk(); });
 }
 
 Scenario what_the_start_uses(const Scenario& scenario) {

@@ -13,6 +13,7 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <ranges>
 #include <sstream>
 #include <vector>
 
@@ -198,7 +199,8 @@ std::string crash_report(pid_t thread, int signal) {
 std::optional<std::vector<SignalFrame>> frames_below(pid_t thread, std::uint64_t address, std::uint64_t caller) {
   const CounterTrap lifted(false);
   const std::vector<StackFrame> all = frames_of(thread, caller);
-  const auto interrupted = std::find_if(all.rbegin(), all.rend(), [&](const StackFrame& frame) { return frame.address == address; });
+  const auto interrupted =
+      std::ranges::find_if(std::views::reverse(all), [&](const StackFrame& frame) { return frame.address == address; });
   if (interrupted == all.rend()) return std::nullopt;
   std::vector<SignalFrame> frames;
   for (auto frame = interrupted.base() - 1; frame != all.end(); ++frame) {

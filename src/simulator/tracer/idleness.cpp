@@ -42,7 +42,7 @@ bool is_work(long number) {
   constexpr long kWork[] = {SYS_read,    SYS_readv,    SYS_recvfrom, SYS_recvmsg,  SYS_recvmmsg, SYS_write,
                             SYS_writev,  SYS_pwrite64, SYS_pwritev,  SYS_pwritev2, SYS_preadv2,  SYS_sendto,
                             SYS_sendmsg, SYS_sendmmsg, SYS_accept,   SYS_accept4,  SYS_openat,   SYS_clone};
-  return std::find(std::begin(kWork), std::end(kWork), number) != std::end(kWork);
+  return std::ranges::contains(kWork, number);
 }
 
 Nanos rest_after_polls(std::int64_t polls) { return std::clamp<Nanos>(polls - kPollsWithoutRest, 0, kLongestRest); }

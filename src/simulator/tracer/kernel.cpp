@@ -27,8 +27,8 @@ bool is_of_session(std::string_view name) {
   constexpr std::string_view kNames[] = {"_",       "PWD",      "OLDPWD", "SHLVL", "COLUMNS",  "LINES",
                                          "DISPLAY", "WINDOWID", "STY",    "TMUX",  "TMUX_PANE"};
   constexpr std::string_view kPrefixes[] = {"TERM", "SSH_", "XDG_", "DBUS_", "VSCODE_", "GITHUB_", "RUNNER_", "ACTIONS_", "CI_", "CLIO_"};
-  return std::find(std::begin(kNames), std::end(kNames), name) != std::end(kNames) ||
-         std::any_of(std::begin(kPrefixes), std::end(kPrefixes), [&](std::string_view prefix) { return name.starts_with(prefix); });
+  return std::ranges::contains(kNames, name) ||
+         std::ranges::any_of(kPrefixes, [&](std::string_view prefix) { return name.starts_with(prefix); });
 }
 
 /// The names after $ and ${ in a shell command, except those that would show the real working folder.
@@ -349,7 +349,7 @@ void Kernel::set_clock_offset(HostId id, Nanos offset) {
 
 void Kernel::remark(const Program& program, const std::string& what) {
   const auto same = [&](const std::string& remark) { return remark.ends_with(what); };
-  if (remarks_.size() > kRemarksMax || std::any_of(remarks_.begin(), remarks_.end(), same)) return;
+  if (remarks_.size() > kRemarksMax || std::ranges::any_of(remarks_, same)) return;
   remarks_.push_back(remarks_.size() == kRemarksMax ? "further warnings from the simulator are omitted"
                                                     : "the " + program.command.name + " " + what);
 }

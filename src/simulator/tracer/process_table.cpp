@@ -128,7 +128,7 @@ void ProcessTable::retire(Thread& thread) {
   thread.timer.cancel();
   std::erase_if(process.pending, [&](const PendingSignal& signal) { return signal.for_thread && signal.thread == thread.id; });
   for (PendingSignal& signal : process.pending) signal.thread = signal.thread == thread.id ? 0 : signal.thread;
-  const auto place = std::find_if(process.threads.begin(), process.threads.end(), [&](const auto& one) { return one.get() == &thread; });
+  const auto place = std::ranges::find_if(process.threads, [&](const auto& one) { return one.get() == &thread; });
   invariant(place != process.threads.end(), "a thread exits only once");
   retired_.push_back(std::move(*place));
   process.threads.erase(place);
@@ -138,8 +138,7 @@ void ProcessTable::exit(Thread& thread, int code) {
   Process& process = thread.process;
   release_robust_locks(kernel_, thread);
   const auto runs = [&](const std::unique_ptr<Thread>& other) { return other.get() != &thread && other->state != Thread::State::parked; };
-  if (std::none_of(process.threads.begin(), process.threads.end(), runs))
-    thread.tracee.execute(SYS_exit_group, {static_cast<std::uint64_t>(code)});
+  if (std::ranges::none_of(process.threads, runs)) thread.tracee.execute(SYS_exit_group, {static_cast<std::uint64_t>(code)});
   if (const std::uint32_t zero = 0; thread.cleared_at_exit != 0 && thread.tracee.write(thread.cleared_at_exit, &zero, sizeof zero))
     wake_futex(kernel_, process, {.address = thread.cleared_at_exit}, 1);
   if (thread.tracee.id() == process.real_id) {  // the kernel would report its end only with the last thread's
@@ -264,7 +263,7 @@ std::vector<Process*> ProcessTable::running() const {
 }
 
 Process* ProcessTable::with_id(int id) const {
-  const auto found = std::find_if(processes_.begin(), processes_.end(), [id](const auto& process) { return process->id == id; });
+  const auto found = std::ranges::find_if(processes_, [id](const auto& process) { return process->id == id; });
   return found == processes_.end() ? nullptr : found->get();
 }
 

@@ -112,7 +112,7 @@ void Scheduler::wake(Thread& thread) {
 
 void Scheduler::reconsider(Thread& thread) {
   const bool runnable = thread.state == Thread::State::ready && !thread.process.stopped && !thread.process.host.paused;
-  const auto listed = std::find(runnable_.begin(), runnable_.end(), &thread);
+  const auto listed = std::ranges::find(runnable_, &thread);
   if (runnable && listed == runnable_.end()) runnable_.push_back(&thread);
   if (!runnable && listed != runnable_.end()) runnable_.erase(listed);
 }

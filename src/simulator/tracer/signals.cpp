@@ -82,12 +82,11 @@ void SignalSender::send(Process& process, const siginfo_t& signal, int thread) {
     if (signal.si_code == SI_TIMER) return other.info.si_code == SI_TIMER && other.info.si_timerid == signal.si_timerid;
     return number < kFirstQueuedSignal && other.info.si_signo == number && (other.for_thread ? other.thread : 0) == thread;
   };
-  if (const auto earlier = std::find_if(process.pending.begin(), process.pending.end(), same); earlier != process.pending.end()) {
+  if (const auto earlier = std::ranges::find_if(process.pending, same); earlier != process.pending.end()) {
     if (signal.si_code == SI_TIMER) ++earlier->info.si_overrun;
     return;
   }
-  const auto place = std::find_if(process.pending.begin(), process.pending.end(),
-                                  [&](const PendingSignal& other) { return other.info.si_signo > number; });
+  const auto place = std::ranges::find_if(process.pending, [&](const PendingSignal& other) { return other.info.si_signo > number; });
   choose_thread(process, *process.pending.insert(place, {signal, thread, thread != 0}));
   process.signals.wake();
 }
@@ -172,7 +171,7 @@ bool SignalSender::interrupt(Call& call) {
 
 std::optional<siginfo_t> SignalSender::take(Thread& thread, std::uint64_t set) {
   std::vector<PendingSignal>& pending = thread.process.pending;
-  const auto found = std::find_if(pending.begin(), pending.end(), [&](const PendingSignal& signal) {
+  const auto found = std::ranges::find_if(pending, [&](const PendingSignal& signal) {
     return (set & bit_of_signal(signal.info.si_signo)) != 0 && (!signal.for_thread || signal.thread == thread.id);
   });
   if (found == pending.end()) return std::nullopt;

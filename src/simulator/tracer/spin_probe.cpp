@@ -53,7 +53,7 @@ class SpinProbe {
   bool parks_in(std::span<const std::size_t> cycle) {
     std::map<std::size_t, int> counts;
     for (const std::size_t state : cycle) ++counts[state];
-    const auto unique = std::find_if(counts.begin(), counts.end(), [](const auto& entry) { return entry.second == 1; });
+    const auto unique = std::ranges::find_if(counts, [](const auto& entry) { return entry.second == 1; });
     if (unique == counts.end()) return false;
     for (std::size_t i = 0; cycle[i] != unique->first; ++i) {
       if (!step()) return false;

@@ -23,7 +23,7 @@ std::vector<Timer> own_timers(const Cluster::Host& host) {
   for (const auto& [timer, due] : host.timers) {
     if (timer != Managed::kTimer) timers.push_back(timer);
   }
-  std::stable_sort(timers.begin(), timers.end(), [&](Timer a, Timer b) { return host.timers.at(a) < host.timers.at(b); });
+  std::ranges::stable_sort(timers, [&](Timer a, Timer b) { return host.timers.at(a) < host.timers.at(b); });
   return timers;
 }
 
@@ -230,7 +230,7 @@ bool Cluster::waits_for_ever(NodeSet nodes) const {
       if (!network.deliver_all(later) || network.who_replied().intersected(nodes) == nodes) return false;
     }
     std::string state = later.fingerprint();
-    if (std::find(seen.begin(), seen.end(), state) != seen.end()) return true;
+    if (std::ranges::contains(seen, state)) return true;
     seen.push_back(std::move(state));
   }
   return false;

@@ -103,14 +103,14 @@ class Search {
       }
       steps.push_back(std::move(planned));
     }
-    std::reverse(steps.begin(), steps.end());
+    std::ranges::reverse(steps);
     return steps;
   }
 
  private:
   static bool asks(Move move) { return begins_operation(move.what); }
   static Step request_of(const Past& past, Move move) {
-    Step step = std::find_if(past.requests.begin(), past.requests.end(), [&](const auto& one) { return one.second == move.item; })->first;
+    Step step = std::ranges::find_if(past.requests, [&](const auto& one) { return one.second == move.item; })->first;
     step.node = node_at(move.node);
     return step;
   }
@@ -177,7 +177,7 @@ class Search {
       return std::binary_search(row.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row.end(), message) || is_useless(row, message);
     };
     const bool same_hosts = move.what == Step::What::timer ? outcome.only_clocks : outcome.changed.empty();
-    if (same_hosts && !asks(move) && outcome.replies.empty() && std::all_of(outcome.sent.begin(), outcome.sent.end(), known)) return;
+    if (same_hosts && !asks(move) && outcome.replies.empty() && std::ranges::all_of(outcome.sent, known)) return;
     if (asks(move) && is_idle_redirection(pasts_[row[kPast]], move, outcome)) return;
 
     row_.assign(row.begin(), row.end());
@@ -326,7 +326,7 @@ void play(HandRun& run, const std::vector<Planned>& plan) {
         return one.step.what == step.what && is_it({.from = one.step.node, .to = one.step.to, .bytes = one.bytes});
       };
       const std::vector<HandRun::Message>& in_flight = run.in_flight();
-      const auto position = static_cast<std::size_t>(std::find_if(in_flight.begin(), in_flight.end(), is_it) - in_flight.begin());
+      const auto position = static_cast<std::size_t>(std::ranges::find_if(in_flight, is_it) - in_flight.begin());
       CLIO_ASSERT(position < in_flight.size());
       if (std::count_if(in_flight.begin(), in_flight.end(), is_it) == 1 && std::any_of(planned + 1, plan.end(), needs_it)) {
         must_take(run, run.step_on(position, Step::What::duplicate));

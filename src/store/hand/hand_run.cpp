@@ -16,7 +16,7 @@ namespace {
 constexpr std::array kStepsOnMessages{Step::What::deliver, Step::What::drop, Step::What::duplicate};
 constexpr std::array kStepsOfNodes{Step::What::timer, Step::What::crash, Step::What::restart, Step::What::isolate, Step::What::reconnect};
 
-bool is_on_message(Step::What what) { return std::find(kStepsOnMessages.begin(), kStepsOnMessages.end(), what) != kStepsOnMessages.end(); }
+bool is_on_message(Step::What what) { return std::ranges::contains(kStepsOnMessages, what); }
 
 bool is_meant(const HandRun::Message& message, const Step& step) {
   return message.from == step.node && message.to == step.to && message.name == step.message;
@@ -247,7 +247,7 @@ std::optional<Step> HandRun::next() const {
 }
 
 std::string HandRun::stuck() const {
-  if (std::any_of(in_flight_.begin(), in_flight_.end(), [&](const Message& one) { return cluster_.runs(one.to); })) return {};
+  if (std::ranges::any_of(in_flight_, [&](const Message& one) { return cluster_.runs(one.to); })) return {};
   std::vector<Session> waiting;
   NodeSet down;
   for (const Node node : NodeSet::first(cluster_.replicas())) {

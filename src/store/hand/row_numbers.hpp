@@ -27,7 +27,7 @@ class RowNumbers {
     for (; slots_[at].number != kFree; at = (at + 1) & (slots_.size() - 1)) {
       if (slots_[at].hash != hash) continue;
       const Row known = (*this)[slots_[at].number];
-      if (std::equal(known.begin(), known.end(), row.begin(), row.end())) return {slots_[at].number, false};
+      if (std::ranges::equal(known, row)) return {slots_[at].number, false};
     }
     if (blocks_.empty() || blocks_.back().size() + row.size() >= blocks_.back().capacity()) {
       blocks_.emplace_back().reserve(std::max(kBlock, row.size() + 1));

@@ -95,8 +95,7 @@ std::optional<Step> step_in(std::string_view text) {
   }
   if (words.empty()) return std::nullopt;
   const Step::Crash crash = take_crash(words);
-  const auto form =
-      std::find_if(kForms.begin(), kForms.end(), [&](const StepForm& one) { return one.word == run::in_table_words(words.front()); });
+  const auto form = std::ranges::find_if(kForms, [&](const StepForm& one) { return one.word == run::in_table_words(words.front()); });
   if (form == kForms.end()) return std::nullopt;
   const std::size_t given = words.size() - 1, needed = std::min(form->parts.find_first_of("kp"), form->parts.size());
   if (given < needed || given > form->parts.size()) return std::nullopt;

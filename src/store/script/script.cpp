@@ -65,7 +65,7 @@ class ScriptProtocol {
   }
 
   void expect_one_of(const Words& known, std::string_view word, const std::string& where) const {
-    if (std::find(known.begin(), known.end(), word) != known.end()) return;
+    if (std::ranges::contains(known, word)) return;
     const std::string hint = did_you_mean(word, known);
     const std::string all = list_words(known, [](std::string_view one) { return std::string(one); });
     fail(where + " " + clio::Value(std::string(word)).to_json() + "; " + (hint.empty() ? "expected one of " + all : hint));
@@ -83,7 +83,7 @@ class ScriptProtocol {
     if (!runner.defines(Handler::view)) missing.emplace_back("on_view");
     for (const auto& [name, place] : unused_functions(lua::Tokens(script_.text))) {
       const std::string problem = std::string(name) + " is never called, because a handler must be a global function; ";
-      if (std::find(missing.begin(), missing.end(), name) != missing.end())
+      if (std::ranges::contains(missing, name))
         fail(problem + "declare it at the top level as \"function " + std::string(name) + "(...)\" without \"local\", or rename it");
       const std::string hint = place == Place::table ? "" : did_you_mean(name, missing);
       if (!hint.empty()) fail(problem + hint);

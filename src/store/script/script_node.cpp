@@ -26,7 +26,7 @@ std::string request_in_words(const Shown& table) {
   bool has_other_fields = false;
   table.each_member([&](const std::string& name, const Shown&) {
     constexpr std::array<std::string_view, 6> kFields{"client", "context", "id", "key", "op", "value"};
-    has_other_fields = has_other_fields || std::find(kFields.begin(), kFields.end(), name) == kFields.end();
+    has_other_fields = has_other_fields || !std::ranges::contains(kFields, name);
   });
   return has_other_fields ? "" : *op->as_string() + " k" + key->to_json() + (value == nullptr ? "" : " " + value->to_json());
 }

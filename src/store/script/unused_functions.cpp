@@ -32,7 +32,7 @@ std::map<std::string_view, Place> unused_functions(const lua::Tokens& tokens) {
       const std::size_t at = name_position(tokens, i);
       const std::string_view name = tokens[at].as_written;
       const bool is_field = tokens[at - 1] == "." || tokens[at - 1] == ":" || tokens[at - 1] == "{" || tokens[at - 1] == ",";
-      const bool is_nested = std::any_of(blocks.begin(), blocks.end(), [](std::string_view block) { return !block.empty(); });
+      const bool is_nested = std::ranges::any_of(blocks, [](std::string_view block) { return !block.empty(); });
       if (tokens[at].type == lua::Token::name && (is_field || is_nested || locals.contains(name)))
         functions.emplace(name, is_field ? Place::table : Place::variable);
       blocks.push_back(name);
@@ -40,7 +40,7 @@ std::map<std::string_view, Place> unused_functions(const lua::Tokens& tokens) {
       blocks.emplace_back();
     } else if ((token == "end" || token == "until") && !blocks.empty()) {
       blocks.pop_back();
-    } else if (tokens[i + 1] == "(" && std::find(blocks.begin(), blocks.end(), token.as_written) == blocks.end()) {
+    } else if (tokens[i + 1] == "(" && !std::ranges::contains(blocks, token.as_written)) {
       called.insert(token.as_written);
     }
   }

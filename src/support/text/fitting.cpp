@@ -36,7 +36,7 @@ class Abridgement {
   bool keep(std::size_t begin, std::size_t end) {
     if (end - begin > 4 * width_) return false;
     std::set<std::size_t> before = kept_;
-    auto token = std::upper_bound(begins_.begin(), begins_.end(), begin) - 1;
+    auto token = std::ranges::upper_bound(begins_, begin) - 1;
     for (; *token < std::min(end, text_.size()); ++token) kept_.insert(static_cast<std::size_t>(token - begins_.begin()));
     if (columns(text()) <= width_) return true;
     kept_ = std::move(before);
@@ -110,7 +110,7 @@ std::string abridged(std::string_view text, std::size_t width, std::span<const s
   for (const std::string& word : words) keep_word(text, word, head, abridgement);
   std::size_t shared = 0;
   for (const std::string& other : others) {
-    const auto difference = std::mismatch(text.begin(), text.end(), other.begin(), other.end()).first - text.begin();
+    const auto difference = std::ranges::mismatch(text, other).in1 - text.begin();
     if (other != text) shared = std::max(shared, static_cast<std::size_t>(difference));
   }
   if (shared >= head && shared < text.size() && abridgement.keep(shared, shared + 1)) abridgement.keep(shared - 1, shared + 2);

@@ -13,7 +13,7 @@ bool is_of_word(char letter) { return std::isalnum(static_cast<unsigned char>(le
 /// A long word of the letters a to f is a hexadecimal number by chance.
 bool is_number_or_id(std::string_view word) {
   constexpr std::size_t kHexadecimalMin = 8;
-  return std::any_of(word.begin(), word.end(), [](char letter) { return letter >= '0' && letter <= '9'; }) ||
+  return std::ranges::any_of(word, [](char letter) { return letter >= '0' && letter <= '9'; }) ||
          (word.size() >= kHexadecimalMin && word.find_first_not_of("abcdefABCDEF") == std::string_view::npos);
 }
 
@@ -42,7 +42,7 @@ std::string masked_line(std::string_view line) {
   std::string masked;
   std::size_t after_number = std::string::npos;  // in `masked`, unless a word has followed
   while (!line.empty()) {
-    const auto length = static_cast<std::size_t>(std::find_if_not(line.begin(), line.end(), is_of_word) - line.begin());
+    const auto length = static_cast<std::size_t>(std::ranges::find_if_not(line, is_of_word) - line.begin());
     const std::string_view word = line.substr(0, std::max<std::size_t>(1, length));
     line.remove_prefix(word.size());
     if (!is_number_or_id(word) && !is_part_of_number(word, masked, line)) {

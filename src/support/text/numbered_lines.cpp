@@ -15,7 +15,7 @@ std::uint64_t hash_with(std::uint64_t hash, std::string_view word) { return hash
 /// Lines about one node differ over time, even if a calm run never shows that.
 bool comes_before_a_node(std::string_view word) {
   constexpr std::string_view kWords[] = {"node", "peer", "server", "replica", "member", "leader", "primary", "from", "for"};
-  return std::find(std::begin(kWords), std::end(kWords), word) != std::end(kWords);
+  return std::ranges::contains(kWords, word);
 }
 
 }  // namespace
@@ -56,7 +56,7 @@ bool NumberedLines::contradict(std::string_view first, std::string_view second) 
   NumberedLines pair;
   pair.add(0, first);
   pair.add(1, second);
-  return std::any_of(pair.patterns_.begin(), pair.patterns_.end(), [this](const auto& entry) {
+  return std::ranges::any_of(pair.patterns_, [this](const auto& entry) {
     const auto whole = patterns_.find(entry.first);
     return entry.second.differs && whole != patterns_.end() && whole->second.agreements > 0;
   });

@@ -19,9 +19,7 @@ bool is_routine_request_header(std::string_view name) {
                                      "connection", "content-encoding", "content-length",  "content-type",    "expect",
                                      "host",       "pragma",           "user-agent"};
   const auto is_same_letter = [](unsigned char written, unsigned char known) { return std::tolower(written) == known; };
-  return std::any_of(std::begin(kNames), std::end(kNames), [&](std::string_view known) {
-    return std::equal(name.begin(), name.end(), known.begin(), known.end(), is_same_letter);
-  });
+  return std::ranges::any_of(kNames, [&](std::string_view known) { return std::ranges::equal(name, known, is_same_letter); });
 }
 
 /// Returns the quotation mark that is open at the end of this part of a shell command, or "".
@@ -50,8 +48,7 @@ std::vector<VariableUse> variable_uses(std::string_view text) {
   std::vector<VariableUse> uses;
   for (std::size_t at = 0; (at = text.find(kVariablePlaceholder, at)) != std::string_view::npos; ++at) {
     std::string_view rest = text.substr(at + kVariablePlaceholder.size());
-    const std::string name(rest.begin(),
-                           std::find_if(rest.begin(), rest.end(), [](unsigned char c) { return std::isalnum(c) == 0 && c != '_'; }));
+    const std::string name(rest.begin(), std::ranges::find_if(rest, [](unsigned char c) { return std::isalnum(c) == 0 && c != '_'; }));
     rest.remove_prefix(name.size());
     const bool is_raw = rest.starts_with(kRawVariableEnd);
     if (!name.empty() && (is_raw || rest.starts_with('}'))) uses.push_back({at, text.find('}', at) + 1, name, is_raw});

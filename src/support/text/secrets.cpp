@@ -201,7 +201,7 @@ bool is_distinctive(const std::string& value) {
 /// True for a value such as that of `--auth none`.
 bool is_switch(std::string_view value) {
   constexpr std::array<std::string_view, 9> kWords{"none", "true", "false", "yes", "no", "on", "off", "enabled", "disabled"};
-  return std::find(std::begin(kWords), std::end(kWords), value) != std::end(kWords);
+  return std::ranges::contains(kWords, value);
 }
 
 class SecretFinder {
@@ -234,9 +234,8 @@ class SecretFinder {
       }
       in_headers = (in_headers || before == "headers") && is_header(text);
       const bool is_curl_header = before == "-H" || (before.starts_with('-') && before.ends_with("-header"));
-      if (in_headers || (is_curl_header && std::none_of(word.letters.begin(), word.letters.end(), std::mem_fn(&ShellLetter::expands))))
-        search_header(word);
-      const bool after_option = before.starts_with('-') && std::all_of(before.begin(), before.end(), is_in_setting_name);
+      if (in_headers || (is_curl_header && std::ranges::none_of(word.letters, std::mem_fn(&ShellLetter::expands)))) search_header(word);
+      const bool after_option = before.starts_with('-') && std::ranges::all_of(before, is_in_setting_name);
       if (after_option && !text.starts_with("--") && names_a_secret(before)) hide(word, 0, text.size());
       hide(word, positional_password({words.data(), &word}, word), text.size());
       if (const std::size_t skipped = text.starts_with("--at=") ? 5 : 0; skipped > 0 || before == "--at") {
@@ -272,9 +271,9 @@ class SecretFinder {
         const std::size_t next = text.find_first_not_of(" \t\r\n", ++end);
         if (next != std::string_view::npos && text[next] == ':') {
           names.back() = string.text;
-        } else if (is_secret || (std::any_of(names.begin(), names.end(), names_a_secret) && is_distinctive(string.text))) {
+        } else if (is_secret || (std::ranges::any_of(names, names_a_secret) && is_distinctive(string.text))) {
           hide(string.part(0, string.text.size(), ShellText::Form::word), 0, string.text.size());
-        } else if (std::find(names.begin(), names.end(), "files") != names.end()) {
+        } else if (std::ranges::contains(names, "files")) {
           search_configuration(string);
         }
       }
@@ -389,7 +388,7 @@ bool is_part_of_number(std::string_view text, std::size_t begin, std::size_t siz
 bool is_part_of_name(std::string_view text, std::size_t begin, std::size_t size) {
   const bool is_ordinary = text.substr(begin, size).find_first_not_of("abcdefghijklmnopqrstuvwxyz") == std::string_view::npos;
   std::size_t end = begin + size;
-  if (const std::string_view whole = text.substr(begin, size); !std::all_of(whole.begin(), whole.end(), is_in_setting_name)) return false;
+  if (const std::string_view whole = text.substr(begin, size); !std::ranges::all_of(whole, is_in_setting_name)) return false;
   while (begin > 0 && is_in_setting_name(text[begin - 1])) --begin;
   while (end < text.size() && is_in_setting_name(text[end])) ++end;
   const std::string_view rest = text.substr(end);
@@ -403,7 +402,7 @@ bool is_part_of_name(std::string_view text, std::size_t begin, std::size_t size)
 void mark_occurrences(std::string_view text, std::string_view value, std::vector<bool>& hidden) {
   for (std::size_t begin = 0; (begin = text.find(value.substr(0, kUnnamedSecretMin), begin)) != std::string_view::npos; ++begin) {
     const std::string_view rest = text.substr(begin);
-    const auto size = static_cast<std::size_t>(std::mismatch(value.begin(), value.end(), rest.begin(), rest.end()).first - value.begin());
+    const auto size = static_cast<std::size_t>(std::ranges::mismatch(value, rest).in1 - value.begin());
     const bool is_there = size == value.size() || size == rest.size() || rest.substr(size).starts_with("...");
     if (is_there && !is_part_of_number(text, begin, size) && !is_part_of_name(text, begin, size))
       std::fill_n(hidden.begin() + static_cast<std::ptrdiff_t>(begin), size, true);
@@ -447,7 +446,7 @@ bool names_a_secret(std::string_view written) {
 Secrets::Secrets(std::string_view command) {
   SecretFinder found(command);
   command_ = with_marked_replaced(command, found.hidden, {});
-  has_password_ = std::find(found.hidden.begin(), found.hidden.end(), true) != found.hidden.end();
+  has_password_ = std::ranges::contains(found.hidden, true);
   for (const std::string& value : found.values) {
     // A password such as "postgres" may also be the name of a program or a role. Hiding that name would garble reports, and reveal the
     // password.

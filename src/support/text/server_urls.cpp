@@ -51,8 +51,7 @@ std::string with_users_marked(std::string_view at, bool has_password_file) {
     return login_end != std::string_view::npos && colon < login_end && colon + 1 < login_end;
   };
   std::string marked(at);
-  if (!has_password_file && !is_set("CLIO_PASSWORD") && !is_set("REDISCLI_AUTH") && std::none_of(urls.begin(), urls.end(), has_password))
-    return marked;
+  if (!has_password_file && !is_set("CLIO_PASSWORD") && !is_set("REDISCLI_AUTH") && std::ranges::none_of(urls, has_password)) return marked;
   for (auto url = urls.rbegin(); url != urls.rend(); ++url) {
     if (const std::size_t end = end_of_lone_word(at, *url); end != std::string_view::npos)
       marked.insert(static_cast<std::size_t>(url->data() - at.data()) + end, ":");

@@ -30,7 +30,7 @@ bool has_key(const Shard& shard, const Value& key) {
 }
 
 std::string gap_in(std::vector<std::pair<Shard, std::string>> shards) {
-  std::stable_sort(shards.begin(), shards.end(), [](const auto& a, const auto& b) { return a.first.number < b.first.number; });
+  std::ranges::stable_sort(shards, [](const auto& a, const auto& b) { return a.first.number < b.first.number; });
   std::uint64_t next = 1;
   for (std::size_t i = 0; i < shards.size() && shards[i].first.number <= next; ++i, ++next) {
     const auto& [shard, place] = shards[i];

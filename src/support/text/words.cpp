@@ -66,7 +66,7 @@ std::size_t colour_length(std::string_view text) {
   if (!text.starts_with("\033[")) return 0;
   const std::size_t end = std::min(text.find('m'), text.size());
   static constexpr std::array<std::string_view, 9> kCodes{"0", "1", "2", "31", "32", "33", "34", "35", "36"};
-  return std::find(kCodes.begin(), kCodes.end(), text.substr(2, end - 2)) != kCodes.end() ? end + 1 : 0;
+  return std::ranges::contains(kCodes, text.substr(2, end - 2)) ? end + 1 : 0;
 }
 
 }  // namespace

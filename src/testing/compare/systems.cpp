@@ -20,6 +20,7 @@
 #include "checker/history/duration.hpp"
 #include "checker/measures/least_staleness.hpp"
 #include "checker/platform/platform.hpp"
+#include "checker/support/sort_and_unique.hpp"
 #include "checker/wording/rounded_time.hpp"
 #include "src/analysis/judgement/judgement.hpp"
 #include "src/simulator/runtime/stop_on_signal.hpp"
@@ -55,7 +56,7 @@ Answer worse(Answer a, Answer b) {
 }
 
 const Verdict* verdict_among(std::span<const Verdict> verdicts, const Model* model) {
-  const auto found = std::find_if(verdicts.begin(), verdicts.end(), [&](const Verdict& one) { return one.model == model; });
+  const auto found = std::ranges::find_if(verdicts, [&](const Verdict& one) { return one.model == model; });
   return found == verdicts.end() ? nullptr : &*found;
 }
 
@@ -313,10 +314,9 @@ Table compare_some_systems(std::uint64_t seed, std::size_t seeds, std::vector<st
 Table compare_subjects(std::uint64_t seed, std::size_t seeds, const SubjectOfWay& subject_of, std::vector<std::size_t> rows) {
   if (rows.empty()) {
     rows.resize(system_ways().size());
-    std::iota(rows.begin(), rows.end(), std::size_t{1});
+    std::iota(rows.begin(), rows.end(), std::size_t{1});  // NOLINT(modernize-use-ranges)
   }
-  std::sort(rows.begin(), rows.end());
-  rows.erase(std::unique(rows.begin(), rows.end()), rows.end());  // or two runs would share a recording
+  sort_and_unique(rows);  // or two runs would share a recording
   const auto way_at = [&](std::size_t i) -> const SystemWay& { return system_ways()[rows[i] - 1]; };
 
   Table table{.id = "systems",

@@ -318,8 +318,8 @@ Analysis analyze(const Test& test, const Run& run, Depth depth, const std::strin
   findings.insert(findings.end(), workload.findings.begin(), workload.findings.end());
   const std::string outcomes = judging::judge_outcomes(evidence, complete, findings);
   // Silence may follow from what else is wrong.
-  std::stable_partition(findings.begin(), findings.end(), [](const Finding& finding) { return finding.kind != kWentSilent; });
-  std::stable_partition(findings.begin(), findings.end(), [](const Finding& finding) { return finding.validity == Validity::invalid; });
+  std::ranges::stable_partition(findings, [](const Finding& finding) { return finding.kind != kWentSilent; });
+  std::ranges::stable_partition(findings, [](const Finding& finding) { return finding.validity == Validity::invalid; });
   analysis.validity = validity_of_part(findings);
   if (depth == Depth::findings) return analysis;
 

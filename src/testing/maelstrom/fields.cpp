@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <ranges>
 
 #include "base/json/json_cursor.hpp"
 
@@ -28,7 +29,7 @@ Result<Fields, std::string> Fields::of(std::string_view text) {
 }
 
 std::optional<std::string_view> Fields::text(std::string_view name) const {
-  const auto found = std::find_if(all_.rbegin(), all_.rend(), [&](const Field& field) { return field.name == name; });
+  const auto found = std::ranges::find_if(std::views::reverse(all_), [&](const Field& field) { return field.name == name; });
   return found == all_.rend() ? std::nullopt : std::optional(found->value);
 }
 

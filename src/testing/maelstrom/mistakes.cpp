@@ -43,7 +43,7 @@ void Mistakes::add(Mistake mistake) {
     return earlier.node == mistake.node && earlier.kind == mistake.kind && earlier.weight == mistake.weight &&
            earlier.ending == mistake.ending && earlier.reason == mistake.reason;
   };
-  if (const auto earlier = std::find_if(all_.begin(), all_.end(), same); earlier != all_.end()) {
+  if (const auto earlier = std::ranges::find_if(all_, same); earlier != all_.end()) {
     earlier->count += mistake.count;
   } else {
     all_.push_back(std::move(mistake));

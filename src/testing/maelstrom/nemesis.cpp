@@ -26,7 +26,7 @@ using Hearing = std::vector<std::vector<bool>>;
 
 NodePlaces shuffled_nodes(std::size_t count, run::Random& random) {
   NodePlaces nodes(count);
-  std::iota(nodes.begin(), nodes.end(), 0);
+  std::iota(nodes.begin(), nodes.end(), 0);  // NOLINT(modernize-use-ranges)
   for (std::size_t i = count; i > 1; --i) std::swap(nodes[i - 1], nodes[random.below(i)]);
   return nodes;
 }
@@ -55,10 +55,10 @@ Hearing overlapping_majorities(const NodePlaces& order, run::Random& random) {
   for (std::size_t node = 0; node < count; ++node) hears[node][node] = true;
   for (;;) {
     NodePlaces nodes = shuffled_nodes(count, random);
-    std::stable_sort(nodes.begin(), nodes.end(), [&](std::size_t a, std::size_t b) { return heard[a] < heard[b]; });
+    std::ranges::stable_sort(nodes, [&](std::size_t a, std::size_t b) { return heard[a] < heard[b]; });
     const std::size_t loneliest = nodes.front();
     if (heard[loneliest] >= majority) return hears;
-    const std::size_t partner = *std::find_if(nodes.begin(), nodes.end(), [&](std::size_t node) { return !hears[loneliest][node]; });
+    const std::size_t partner = *std::ranges::find_if(nodes, [&](std::size_t node) { return !hears[loneliest][node]; });
     hears[loneliest][partner] = hears[partner][loneliest] = true;
     ++heard[loneliest], ++heard[partner];
   }
@@ -82,7 +82,7 @@ Fault drawn_fault(Fault::Kind kind, std::size_t count, run::Random& random) {
   } else {
     const std::size_t hit[] = {1, std::max<std::size_t>(1, (count - 1) / 2), count / 2 + 1, count};
     for (std::size_t i = 0; i < hit[shape]; ++i) fault.nodes.push_back(run::node_at(order[i]));
-    std::sort(fault.nodes.begin(), fault.nodes.end());
+    std::ranges::sort(fault.nodes);
     // From 64 ms to about a minute; each doubling is as likely as the next.
     const Micros size = Micros{64} << random.below(10);
     if (kind == Fault::Kind::clock) fault.amount = random.between(size, 2 * size) * kMillisecond * (random.chance(0.5) ? 1 : -1);
@@ -95,8 +95,7 @@ std::vector<NodePlaces> heard_nodes(const Fault& partition, std::size_t count) {
   std::vector<NodePlaces> heard(count);
   for (std::size_t to = 0; to < count; ++to) {
     for (std::size_t from = 0; from < count; ++from) {
-      if (!std::binary_search(partition.blocked.begin(), partition.blocked.end(), std::pair(run::node_at(from), run::node_at(to))))
-        heard[to].push_back(from);
+      if (!std::ranges::binary_search(partition.blocked, std::pair(run::node_at(from), run::node_at(to)))) heard[to].push_back(from);
     }
   }
   return heard;
@@ -174,7 +173,7 @@ std::vector<Fault> faults_of(const Test& test) {
   const std::vector<Fault::Kind> kinds = nemeses();
   for (std::size_t number = 0; number < kinds.size(); ++number) {
     const Fault::Kind kind = kinds[number];
-    if (std::find(test.nemeses.begin(), test.nemeses.end(), kind) == test.nemeses.end()) continue;
+    if (!std::ranges::contains(test.nemeses, kind)) continue;
     run::Random random = test.random(Test::Stream::faults).fork(number);
     const auto gap = [&] { return random.between(1, 2 * test.nemesis_interval); };
     // Maelstrom's first partition begins at once. The other faults would find nothing to break yet.
@@ -187,7 +186,7 @@ std::vector<Fault> faults_of(const Test& test) {
       faults.push_back(std::move(fault));
     }
   }
-  std::stable_sort(faults.begin(), faults.end(), [](const Fault& a, const Fault& b) { return a.at < b.at; });
+  std::ranges::stable_sort(faults, [](const Fault& a, const Fault& b) { return a.at < b.at; });
   return faults;
 }
 

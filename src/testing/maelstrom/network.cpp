@@ -24,7 +24,7 @@ bool involves_client(const Network& network, const Message& message) {
 }
 
 bool blocks(const Fault& fault, const Message& message) {
-  return std::binary_search(fault.blocked.begin(), fault.blocked.end(), std::pair(run::node_at(message.from), run::node_at(message.to)));
+  return std::ranges::binary_search(fault.blocked, std::pair(run::node_at(message.from), run::node_at(message.to)));
 }
 
 }  // namespace
@@ -82,8 +82,7 @@ void Network::end(const Fault& fault) {
 }
 
 std::string Network::commonest_type() const {
-  const auto most =
-      std::max_element(sent_by_type_.begin(), sent_by_type_.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+  const auto most = std::ranges::max_element(sent_by_type_, [](const auto& a, const auto& b) { return a.second < b.second; });
   if (most == sent_by_type_.end()) return "";
   return ", " + std::to_string(100 * most->second / traffic_.servers.sent) + " % " +
          (most->first.empty() ? "without a type" : "of type " + string_literal(excerpt(most->first)));
@@ -135,14 +134,13 @@ Micros Network::latency(run::Random& random) const {
 }
 
 bool Network::happens(Fault::Kind kind, run::Random random) {
-  const auto found =
-      std::find_if(faults_.begin(), faults_.end(), [&](const Fault* fault) { return fault->kind == kind && random.chance(fault->ratio); });
+  const auto found = std::ranges::find_if(faults_, [&](const Fault* fault) { return fault->kind == kind && random.chance(fault->ratio); });
   if (found != faults_.end()) count_hit(**found);
   return found != faults_.end();
 }
 
 bool Network::blocked(const Message& message) {
-  const auto found = std::find_if(faults_.begin(), faults_.end(), [&](const Fault* fault) { return blocks(*fault, message); });
+  const auto found = std::ranges::find_if(faults_, [&](const Fault* fault) { return blocks(*fault, message); });
   if (found != faults_.end()) count_hit(**found);
   return found != faults_.end();
 }

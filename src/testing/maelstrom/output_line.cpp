@@ -78,7 +78,7 @@ Result<Message, Mistake> message_in(std::string_view line, Address node, const N
   if (!body)
     return Unexpected(bad_line("bad-envelope", "wrote a message whose \"body\" is not an object; expected {\"type\": ...}.", line));
   Message message{.from = from.value(), .to = to.value(), .type = body.value().string("type").value_or(""), .body = std::string(text)};
-  std::replace(message.body.begin(), message.body.end(), '\r', ' ');  // some readers of lines end one there
+  std::ranges::replace(message.body, '\r', ' ');  // some readers of lines end one there
   if (message.from != node) message.forwarder = node;
   return message;
 }

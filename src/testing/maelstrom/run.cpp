@@ -61,7 +61,7 @@ class Conductor final : private run::FaultRunner::Nodes {
     run_.history = workers_->history();
     run_.traffic = network_.traffic();
     run_.fault_effects = fault_effects();
-    const bool restarts_were_tested = std::any_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::asked_after_restart));
+    const bool restarts_were_tested = std::ranges::any_of(nodes_, std::mem_fn(&Node::asked_after_restart));
     await_silent_nodes();
     end_nodes();
     if (!restarts_were_tested) warn_of_untested_restarts();
@@ -127,8 +127,8 @@ class Conductor final : private run::FaultRunner::Nodes {
     for (Node& node : nodes_) {
       if (const std::optional<std::string> refused = node.start([&node] { node.release(); })) return abandon(*refused);
     }
-    if (!run_until([this] { return std::none_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::initializing)); })) return false;
-    return std::all_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::initialized)) || abandon("not every node answered init");
+    if (!run_until([this] { return std::ranges::none_of(nodes_, std::mem_fn(&Node::initializing)); })) return false;
+    return std::ranges::all_of(nodes_, std::mem_fn(&Node::initialized)) || abandon("not every node answered init");
   }
 
   bool set_up() {
@@ -233,14 +233,14 @@ class Conductor final : private run::FaultRunner::Nodes {
     }
     const auto over = std::make_shared<bool>(false);
     runtime_.at(runtime_.now() + kSecond, [over] { *over = true; });
-    (void)runtime_.run_until([&] { return *over || std::none_of(probed.begin(), probed.end(), std::mem_fn(&Node::running)); });
+    (void)runtime_.run_until([&] { return *over || std::ranges::none_of(probed, std::mem_fn(&Node::running)); });
     for (Node& node : nodes_) node.finish();
   }
 
   /// A scenario says itself who is asked, so it gets no warning.
   void warn_of_untested_restarts() {
     const std::deque<Fault>& faults = fault_runner_.schedule();
-    const auto kill = std::find_if(faults.begin(), faults.end(), [](const Fault& fault) { return fault.kind == Fault::Kind::crash; });
+    const auto kill = std::ranges::find_if(faults, [](const Fault& fault) { return fault.kind == Fault::Kind::crash; });
     if (kill == faults.end() || test_.scenario || test_.swarm || is_spoilt()) return;
     mistakes_.add({.kind = "restart-untested",
                    .node = test_.nodes[index(kill->node())],

@@ -32,15 +32,14 @@ Finding earliest_like(const Test& test, const Run& run, const Finding& finding) 
   if (!by_model || finding.part != "workload") return finding;
   std::vector<std::pair<std::size_t, std::size_t>> completions;  // where each ends in the history, and the place of its call
   for (std::size_t i = 0; i < run.invoked.size(); ++i) completions.emplace_back(run.invoked[i].completion, i);
-  std::sort(completions.begin(), completions.end());
+  std::ranges::sort(completions);
   Finding earliest = finding;
   for (std::size_t low = 0, high = completions.size(); low < high && !StopOnSignal::asked();) {
     const std::size_t middle = (low + high) / 2;
     const auto [end, last] = completions[middle];
     const std::vector<Finding> findings = analyze(test, {.history = run.history.substr(0, end)}, Depth::findings).findings;
-    const auto same = std::find_if(findings.begin(), findings.end(), [&](const Finding& one) {
-      return code_of(one) == code_of(finding) && one.validity == finding.validity;
-    });
+    const auto same = std::ranges::find_if(
+        findings, [&](const Finding& one) { return code_of(one) == code_of(finding) && one.validity == finding.validity; });
     if (same == findings.end()) {
       low = middle + 1;
       continue;
@@ -56,9 +55,8 @@ Finding earliest_like(const Test& test, const Run& run, const Finding& finding) 
 
 /// The call that refutes total availability best: the first that got no answer, or else the first with an error.
 std::optional<std::size_t> first_unserved(const std::vector<run::Invoked>& invoked) {
-  auto first = std::find_if(invoked.begin(), invoked.end(), [](const run::Invoked& one) { return one.outcome == kTimeoutError; });
-  if (first == invoked.end())
-    first = std::find_if(invoked.begin(), invoked.end(), [](const run::Invoked& one) { return one.outcome != "ok"; });
+  auto first = std::ranges::find_if(invoked, [](const run::Invoked& one) { return one.outcome == kTimeoutError; });
+  if (first == invoked.end()) first = std::ranges::find_if(invoked, [](const run::Invoked& one) { return one.outcome != "ok"; });
   return first == invoked.end() ? std::nullopt : std::optional(static_cast<std::size_t>(first - invoked.begin()));
 }
 

@@ -45,9 +45,8 @@ NodeGroups guessed_groups(const Fault::Links& blocked, std::size_t nodes) {
   NodeGroups groups;
   for (std::size_t i = 0; i < nodes; ++i) {
     const run::Node node = run::node_at(i);
-    const auto reached = std::find_if(groups.begin(), groups.end(), [&](const std::vector<run::Node>& group) {
-      return !std::binary_search(blocked.begin(), blocked.end(), std::pair(node, group.front()));
-    });
+    const auto reached = std::ranges::find_if(
+        groups, [&](const std::vector<run::Node>& group) { return !std::ranges::binary_search(blocked, std::pair(node, group.front())); });
     (reached == groups.end() ? groups.emplace_back() : *reached).push_back(node);
   }
   return groups;
@@ -194,7 +193,7 @@ class ScenarioFileReader {
         placed[index(node)] = true;
       }
     });
-    if (const auto left = std::find(placed.begin(), placed.end(), false); left != placed.end()) {
+    if (const auto left = std::ranges::find(placed, false); left != placed.end()) {
       const std::string& name = test_.nodes[static_cast<std::size_t>(left - placed.begin())];
       throw WrongMember{members.path("groups") + " is missing " + name + "; every node must be in exactly one of the groups"};
     }
@@ -213,7 +212,7 @@ class ScenarioFileReader {
   }
 
   [[nodiscard]] run::Node node_named(const ScenarioJson& name, const std::string& where) const {
-    const auto found = std::find_if(test_.nodes.begin(), test_.nodes.end(), [&](const std::string& node) { return name == node; });
+    const auto found = std::ranges::find_if(test_.nodes, [&](const std::string& node) { return name == node; });
     if (found == test_.nodes.end()) expected(where, name, "one of the nodes " + joined(test_.nodes, ", "));
     return run::node_at(static_cast<std::size_t>(found - test_.nodes.begin()));
   }
@@ -222,8 +221,7 @@ class ScenarioFileReader {
     std::vector<run::Node> places;
     each(&names, where, [&](const ScenarioJson& name, const std::string& here) {
       const run::Node place = node_named(name, here);
-      if (std::find(places.begin(), places.end(), place) != places.end())
-        throw WrongMember{where + " has " + test_.nodes[index(place)] + " twice"};
+      if (std::ranges::contains(places, place)) throw WrongMember{where + " has " + test_.nodes[index(place)] + " twice"};
       places.push_back(place);
     });
     if (places.empty()) expected(where, names, "at least one node");

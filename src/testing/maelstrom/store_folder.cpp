@@ -95,7 +95,7 @@ void read_run_file(const nlohmann::ordered_json& json, StoredRun& stored) {
   json.at("hints").get_to(run.hints);
   for (const std::string& text : json.at("remarks").get<std::vector<std::string>>()) run.remarks.push_back({"simulator", text});
   for (const nlohmann::ordered_json& one : json.at("mistakes")) {
-    const auto* weight = std::find(kStoredWeights.begin(), kStoredWeights.end(), one.at("weight").get<std::string>());
+    const auto* weight = std::ranges::find(kStoredWeights, one.at("weight").get<std::string>());
     if (weight == kStoredWeights.end())
       throw std::runtime_error(R"(an entry in "mistakes" has the unknown "weight" )" + one.at("weight").dump());
     run.mistakes.push_back({.kind = one.at("kind"),

@@ -33,8 +33,7 @@ Call call_of(Micros at, Invocation invocation) {
   const auto is_read = [](const Value& step) {
     return step.as_array() != nullptr && !step.as_array()->empty() && step.as_array()->front() == "r";
   };
-  const bool reads =
-      transaction && has_items ? std::all_of(items->begin(), items->end(), is_read) : invocation.f == "read" || invocation.f == "poll";
+  const bool reads = transaction && has_items ? std::ranges::all_of(*items, is_read) : invocation.f == "read" || invocation.f == "poll";
 
   Value::Members request{{"op", invocation.f}};
   if (has_items && !transaction) {  // lin-kv has [key, value], and kafka's send [["send", key, message]]

@@ -11,9 +11,7 @@
 
 namespace clio {
 
-bool means_something_by_hand(std::string_view setting) {
-  return std::find(kHandSettings.begin(), kHandSettings.end(), setting) != kHandSettings.end();
-}
+bool means_something_by_hand(std::string_view setting) { return std::ranges::contains(kHandSettings, setting); }
 
 store::RunConfig for_run_by_hand(store::RunConfig config) {
   config.workload.keys = store::hand_keys(*config.protocol);
@@ -44,7 +42,7 @@ Header header_by_hand(const store::RunConfig& config) {
 std::string playground_fragment(const store::RunConfig& config, std::span<const store::Step> steps) {
   const auto setting = [](const auto& one) { return one.first == "protocol" ? one.second : one.first + "=" + one.second; };
   std::string text = joined(steps, ";", [](const store::Step& step) { return store::text_of(step); });
-  std::replace(text.begin(), text.end(), ' ', '+');
+  std::ranges::replace(text, ' ', '+');
   return "#/store/" + joined(settings_by_hand(config), ",", setting) + "/" + text;
 }
 

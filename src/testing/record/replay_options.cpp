@@ -28,8 +28,8 @@ std::string short_fault_list(const run::Faults& faults, RuntimeKind runtime, con
     const Result<run::Faults, std::string> of_kind = faults_of_servers(kind, runtime, faults.commands);
     if (!of_kind) continue;
     const std::vector<std::string> set = members_set_in(*of_kind);
-    const auto is_left = [&](const std::string& member) { return std::find(members.begin(), members.end(), member) != members.end(); };
-    if (!std::all_of(set.begin(), set.end(), is_left)) continue;
+    const auto is_left = [&](const std::string& member) { return std::ranges::contains(members, member); };
+    if (!std::ranges::all_of(set, is_left)) continue;
     names.emplace_back(kind);
     for (const std::string& member : set) std::erase(members, member);
   }

@@ -2,6 +2,7 @@
 #include "src/testing/saved_runs/debugged_run.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "base/files/temporary.hpp"
 #include "base/json/configuration_text.hpp"
@@ -20,7 +21,7 @@ namespace fs = std::filesystem;
 /// What a disk has lost is only in the history, as an annotation without a length.
 void add_losses(const History& history, std::vector<RunStep>& steps) {
   for (const Annotation& note : history.annotations()) {
-    const auto place = std::partition_point(steps.begin(), steps.end(), [&](const RunStep& step) { return step.at <= note.begin; });
+    const auto place = std::ranges::partition_point(steps, [&](const RunStep& step) { return step.at <= note.begin; });
     const bool is_known = place != steps.begin() && std::prev(place)->said == note.text;
     if (note.begin == note.end && !is_known) steps.insert(place, {note.begin, RunStep::Kind::fault, printable(note.text)});
   }
@@ -84,7 +85,7 @@ DebuggedRun::Replayed DebuggedRun::replay() const {
   };
   replayed.differs = text_of_history(kept_history) != text_of_history(folder.path() / traits.files.history);
   const auto is_call = [](const RunStep& step) { return step.kind == RunStep::Kind::call; };
-  const auto first_call = std::find_if(replayed.steps.begin(), replayed.steps.end(), is_call);
+  const auto first_call = std::ranges::find_if(replayed.steps, is_call);
   if (traits.validates && first_call != replayed.steps.end() && !record.invoked.empty())
     replayed.origin = first_call->at - record.invoked.front().began;
   if (const std::optional<run::Finding> wanted = saved_finding_in(record)) {
@@ -99,7 +100,7 @@ const RunStep* DebuggedRun::Replayed::step_of_finding() const {
     if (finding->grade == run::Grade::server_exited) return step.kind == RunStep::Kind::exit && step.at >= finding->at.value_or(0);
     return step.kind == RunStep::Kind::log && finding->at && step.at == origin + *finding->at;
   };
-  const auto found = std::find_if(steps.begin(), steps.end(), is_it);
+  const auto found = std::ranges::find_if(steps, is_it);
   return found == steps.end() ? nullptr : &*found;
 }
 
@@ -115,7 +116,7 @@ run::Time DebuggedRun::Replayed::time_of_finding() const {
   }
   if (finding->at && finding->calls.empty()) return origin + *finding->at;
   const auto is_answer = [](const RunStep& step) { return step.kind == RunStep::Kind::answer; };
-  const auto last_answer = std::find_if(steps.rbegin(), steps.rend(), is_answer);
+  const auto last_answer = std::ranges::find_if(std::views::reverse(steps), is_answer);
   return last > 0 || last_answer == steps.rend() ? origin + last : last_answer->at;
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <ranges>
 #include <span>
 
 #include "checker/support/sort_and_unique.hpp"
@@ -23,13 +24,12 @@ std::string right_aligned(const std::string& text, std::size_t width) {
 
 /// The first step at or after the moment.
 std::size_t place_of(const std::vector<RunStep>& steps, run::Time at) {
-  return static_cast<std::size_t>(std::partition_point(steps.begin(), steps.end(), [at](const RunStep& step) { return step.at < at; }) -
-                                  steps.begin());
+  return static_cast<std::size_t>(std::ranges::partition_point(steps, [at](const RunStep& step) { return step.at < at; }) - steps.begin());
 }
 
 std::string last_turn(const std::vector<RunStep>& steps, run::Time at) {
   const auto before = std::span(steps).first(place_of(steps, at));
-  const auto found = std::find_if(before.rbegin(), before.rend(), is_turn);
+  const auto found = std::ranges::find_if(std::views::reverse(before), is_turn);
   return found == before.rend() ? "the start" : found->text;
 }
 
@@ -44,8 +44,8 @@ const RunStep* decisive_step(const WhenReport& report) {
   const auto is_near = [&](const RunStep& step) {
     return step.kind == RunStep::Kind::fault && step.at >= *report.when.uncertain && step.at < certain + kUnderWay;
   };
-  if (const auto fault = std::find_if(before.rbegin(), before.rend(), is_near); fault != before.rend()) return &*fault;
-  if (const auto loss = std::find_if(after.begin(), after.end(), is_near); loss != after.end() && loss->said.empty()) return &*loss;
+  if (const auto fault = std::ranges::find_if(std::views::reverse(before), is_near); fault != before.rend()) return &*fault;
+  if (const auto loss = std::ranges::find_if(after, is_near); loss != after.end() && loss->said.empty()) return &*loss;
   // A step before the uncertain moment has been tried, and was not enough.
   if (!before.empty() && (before.back().at >= *report.when.uncertain || after.empty())) return &before.back();
   return after.empty() ? nullptr : &after.front();

@@ -19,7 +19,7 @@ std::string unusable_text(const Coverage& coverage) {
   const auto& all = coverage.unusable_answers;
   std::uint64_t count = 0;
   for (const auto& [reason, times] : all) count += times;
-  const auto commonest = std::max_element(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+  const auto commonest = std::ranges::max_element(all, [](const auto& a, const auto& b) { return a.second < b.second; });
   return many(count, "client response") + " could not be used" + (all.empty() ? "" : " (" + commonest->first + ")");
 }
 
@@ -39,7 +39,7 @@ std::string advice_on_starving(const Coverage& coverage) {
   }
   if (coverage.faults.contains(name_of(Fault::Kind::round)))
     advice += ". If a failover takes longer than the swarm's time scale, add its duration to the fault list, as in \"swarm,scale=10s\"";
-  const bool had_faults = std::any_of(coverage.faults.begin(), coverage.faults.end(), comes_and_goes);
+  const bool had_faults = std::ranges::any_of(coverage.faults, comes_and_goes);
   return advice + (had_faults || advice.empty() ? ". If faults are the cause, inject fewer or shorter faults" : "");
 }
 
@@ -80,8 +80,7 @@ void add_warnings_of_nodes(const Coverage& coverage, bool compares_replicas, boo
   }
   const auto idle = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !serves(node); });
   if (!all_took_part && silent.empty() && !idle.empty() && idle.size() < coverage.nodes.size()) {
-    const bool were_asked =
-        std::all_of(idle.begin(), idle.end(), [&](const std::string& node) { return coverage.nodes.at(node).at_end.asked > 0; });
+    const bool were_asked = std::ranges::all_of(idle, [&](const std::string& node) { return coverage.nodes.at(node).at_end.asked > 0; });
     found.push_back(
         {"idle-node", were_asked
                           ? listed(idle) + " only rejected requests; read the \"why\" field of the clients' responses"
@@ -111,7 +110,7 @@ void add_warnings_of_nodes(const Coverage& coverage, bool compares_replicas, boo
 void add_warnings_of_faults(const Coverage& coverage, std::vector<Warning>& found) {
   const auto quoted = [](const std::string& name) { return "\"" + name + (name == "split" ? "\" (split packets)" : "\""); };
   if (auto absent = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came == 0; }); !absent.empty()) {
-    std::replace(absent.begin(), absent.end(), std::string(kPowerFailures), std::string("power failure"));
+    std::ranges::replace(absent, std::string(kPowerFailures), std::string("power failure"));
     const Time exposed = coverage.exposed_us / static_cast<Time>(coverage.runs);
     found.push_back(
         {"no-fault-met", "no " + listed(absent, "or", quoted) + " fault was injected; the fault phase lasted " +
@@ -259,18 +258,18 @@ std::string unreadable_assertions(const Coverage& coverage) {
 std::vector<Warning> coverage_warnings(const Coverage& coverage, std::span<const Model* const> keeps) {
   std::vector<Warning> found;
   if (coverage.runs == 0) return found;
-  const auto is_kept = [&](const Model& model) { return std::find(keeps.begin(), keeps.end(), &model) != keeps.end(); };
+  const auto is_kept = [&](const Model& model) { return std::ranges::contains(keeps, &model); };
   add_warnings_of_operations(coverage, found);
   // In a weaker store, one node may take an update without the others.
   const auto needs_majority = [](const Model* model) { return implies(*model, kSequential) || implies(*model, kSnapshotIsolation); };
-  const bool all_took_part = coverage.rejoined.answered > 0 && (keeps.empty() || std::any_of(keeps.begin(), keeps.end(), needs_majority));
+  const bool all_took_part = coverage.rejoined.answered > 0 && (keeps.empty() || std::ranges::any_of(keeps, needs_majority));
   add_warnings_of_nodes(coverage, is_kept(kEventual) && !is_kept(kLinearizable), all_took_part, found);
   if (const Coverage::Share& keys = coverage.written_keys; is_kept(kEventual) && keys.answered > 0 && keys.answered < keys.asked) {
     found.push_back({"few-final-reads", with_commas(keys.asked - keys.answered) + " of " + many(keys.asked, "written key") +
                                             " had no final read, so the model \"eventual\" was not checked for these keys"});
   }
   const auto is_isolation = [](const Model* model) { return model->unit == Unit::transaction; };
-  if (coverage.overlaps.asked > 0 && coverage.overlaps.answered == 0 && std::any_of(keeps.begin(), keeps.end(), is_isolation))
+  if (coverage.overlaps.asked > 0 && coverage.overlaps.answered == 0 && std::ranges::any_of(keeps, is_isolation))
     found.push_back({"no-overlap", "no two transactions ever overlapped, so isolation was not tested; use more clients"});
   add_warnings_of_faults(coverage, found);
   add_warnings_of_values(coverage, found);

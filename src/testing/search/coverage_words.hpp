@@ -36,7 +36,7 @@ inline std::string many(std::uint64_t count, std::string_view one, std::string_v
 inline std::string percentage(const Coverage::Share& share) { return std::to_string(100 * share.answered / share.asked) + " %"; }
 
 inline bool serves(const Coverage::OfNode& node) {
-  return std::any_of(node.operations.begin(), node.operations.end(), [](const auto& kind) { return kind.second.answered > 0; });
+  return std::ranges::any_of(node.operations, [](const auto& kind) { return kind.second.answered > 0; });
 }
 
 }  // namespace clio::run

@@ -16,7 +16,7 @@ constexpr Time kGaps[] = {10 * kMillisecond, 100 * kMillisecond, kSecond, 3 * kS
 constexpr std::size_t kAll = std::numeric_limits<std::size_t>::max();
 
 bool try_each(Shrinker& shrinker, const std::vector<Scenario>& candidates) {
-  return std::any_of(candidates.begin(), candidates.end(), [&](const Scenario& one) { return shrinker.try_out(one); });
+  return std::ranges::any_of(candidates, [&](const Scenario& one) { return shrinker.try_out(one); });
 }
 
 /// The planned calls of the counterexample.
@@ -213,8 +213,7 @@ bool focus(Shrinker& shrinker) {
     candidate.plan = calls_around(shrinker.record().invoked, shrinker.finding().calls, kept);
     if (candidate.plan->size() < shrinker.best().plan->size()) candidates.push_back(std::move(candidate));
   }
-  std::stable_sort(candidates.begin(), candidates.end(),
-                   [](const Scenario& a, const Scenario& b) { return a.plan->size() < b.plan->size(); });
+  std::ranges::stable_sort(candidates, [](const Scenario& a, const Scenario& b) { return a.plan->size() < b.plan->size(); });
   if (!try_each(shrinker, candidates)) return false;
   focus(shrinker);
   return true;
@@ -305,7 +304,7 @@ bool without_final_reads(Shrinker& shrinker) {
   for (std::size_t i = 0; !core.empty() && i <= core.back(); ++i) {
     if (invoked[i].place) continue;
     up_to_core.plan->push_back(pinned(invoked[i]));
-    if (std::binary_search(core.begin(), core.end(), i)) of_core.plan->push_back(pinned(invoked[i]));
+    if (std::ranges::binary_search(core, i)) of_core.plan->push_back(pinned(invoked[i]));
   }
   return try_each(shrinker, {of_core, up_to_core});
 }
@@ -313,7 +312,7 @@ bool without_final_reads(Shrinker& shrinker) {
 bool less_idle_time(Shrinker& shrinker) {
   if (shrinker.best().plan->size() > 100) return false;
   const Time length = moments_of(shrinker.best()).back();
-  return std::any_of(std::begin(kGaps), std::end(kGaps), [&](Time gap) {
+  return std::ranges::any_of(kGaps, [&](Time gap) {
     const Scenario candidate = with_shorter_gaps(shrinker.best(), gap, 0, length);
     return moments_of(candidate).back() <= length / 4 * 3 && shrinker.try_out(candidate);
   });
@@ -360,7 +359,7 @@ bool shorter_gaps(Shrinker& shrinker) {
   bool changed = false;
   for (std::size_t i = moments_of(shrinker.best()).size() - 1; i-- > 0 && !shrinker.late();) {
     const std::vector<Time> moments = moments_of(shrinker.best());
-    changed |= std::any_of(std::begin(kGaps), std::end(kGaps), [&](Time gap) {
+    changed |= std::ranges::any_of(kGaps, [&](Time gap) {
       return 2 * gap <= moments[i + 1] - moments[i] && shrinker.try_out(with_shorter_gaps(shrinker.best(), gap, moments[i], moments[i]));
     });
   }

@@ -124,14 +124,14 @@ Plan calls_around(std::span<const Invoked> invoked, const std::vector<std::size_
   }
   const auto on_its_keys = [&](const Call& call) {
     const std::vector<std::string> own = keys_of_call(call);
-    return keys.empty() || own.empty() || std::any_of(own.begin(), own.end(), [&](const std::string& key) { return keys.contains(key); });
+    return keys.empty() || own.empty() || std::ranges::any_of(own, [&](const std::string& key) { return keys.contains(key); });
   };
   const std::vector<bool> turning = turning_calls(invoked);
   Plan plan;
   std::size_t changes = 0, calls = 0;
   for (std::size_t i = invoked.size(); i-- > 0;) {
     const Call& call = invoked[i].call;
-    bool keeps = std::binary_search(core.begin(), core.end(), i);
+    bool keeps = std::ranges::binary_search(core, i);
     if (!keeps && invoked[i].place) {
       const bool near = on_its_keys(call), changing = near && call.operation != Operation::read;
       const bool own = last_of_session.contains(call.session) && i < last_of_session[call.session];
@@ -141,7 +141,7 @@ Plan calls_around(std::span<const Invoked> invoked, const std::vector<std::size_
     }
     if (keeps) plan.push_back(pinned(invoked[i]));
   }
-  std::reverse(plan.begin(), plan.end());
+  std::ranges::reverse(plan);
   return plan;
 }
 
@@ -160,9 +160,7 @@ Scenario with_shorter_gaps(Scenario scenario, Time gap_max, Time from, Time to) 
     const Time gap = before[i + 1] - before[i];
     after.push_back(after.back() + (before[i] >= from && before[i] <= to ? std::min(gap, gap_max) : gap));
   }
-  const auto move = [&](Time& time) {
-    time = after[static_cast<std::size_t>(std::lower_bound(before.begin(), before.end(), time) - before.begin())];
-  };
+  const auto move = [&](Time& time) { time = after[static_cast<std::size_t>(std::ranges::lower_bound(before, time) - before.begin())]; };
   move(scenario.duration);
   for (Call& call : *scenario.plan) move(call.at);
   for (Fault& fault : *scenario.schedule) move(fault.at), move(fault.until);
@@ -204,7 +202,7 @@ Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes, std::size_t group)
   std::erase_if(*scenario.schedule, [&](const Fault& fault) {
     const bool needs_side = !fault.side.empty() && fault.kind != Fault::Kind::round && fault.cut != Cut::ring;
     return (needs_side && all_moved(fault.side).empty()) || (!fault.other_side.empty() && all_moved(fault.other_side).empty()) ||
-           std::any_of(fault.nodes.begin(), fault.nodes.end(), [&](Node node) { return !kept.contains(node); });
+           std::ranges::any_of(fault.nodes, [&](Node node) { return !kept.contains(node); });
   });
   for (Fault& fault : *scenario.schedule) {
     fault.side = all_moved(fault.side);

@@ -130,7 +130,7 @@ std::string first_difference(const fs::path& first, const fs::path& second, cons
   const std::string history = names.history, log_folder = names.logs + "/";
   if (!fs::exists(second / history, ignored)) {
     std::string said = output_end(second / kOutputFile);
-    std::replace(said.begin(), said.end(), '\n', ' ');
+    std::ranges::replace(said, '\n', ' ');
     return "The second run left no history (" + said.substr(0, said.find_last_not_of(' ') + 1) + ").";
   }
   std::set<std::string> logs;

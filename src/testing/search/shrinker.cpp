@@ -81,8 +81,8 @@ Shrinker::Attempt Shrinker::run(const Scenario& candidate) {
   if (trial.outcome != Trial::Outcome::fails) return {trial.outcome, std::move(ends)};
   if (kept_call_) {
     const std::vector<Invoked>& all = trial.record.invoked;
-    const auto same = std::find_if(
-        all.begin(), all.end(), [this](const Invoked& one) { return one.call == kept_call_->call && one.outcome == kept_call_->outcome; });
+    const auto same = std::ranges::find_if(
+        all, [this](const Invoked& one) { return one.call == kept_call_->call && one.outcome == kept_call_->outcome; });
     if (same == all.end()) return {};  // it fails, but perhaps for another reason
     trial.finding.calls = {static_cast<std::size_t>(same - all.begin())};
   }

@@ -42,7 +42,7 @@ RunRecord Subject::stored(const std::filesystem::path& history, const Reading& r
 
 std::optional<std::size_t> Subject::invocation_of(const RunRecord& record, OpId op) const {
   const std::vector<Invoked>& all = record.invoked;
-  const auto after = std::partition_point(all.begin(), all.end(), [&](const Invoked& one) { return one.id <= index(op); });
+  const auto after = std::ranges::partition_point(all, [&](const Invoked& one) { return one.id <= index(op); });
   if (after == all.begin()) return std::nullopt;
   const Invoked& one = *(after - 1);
   const std::size_t operations = one.call.steps() == nullptr ? 1 : one.call.steps()->size();

@@ -333,7 +333,7 @@ Survey::Ability Survey::cas(Scenario calm) {
     record = run(calm);
   }
   // Some clients answer a cas that does not match with fail. One answer is enough, because it may be wrong.
-  const Ability found = ability(std::any_of(record.invoked.begin(), record.invoked.end(), is_answered_cas), calm, record);
+  const Ability found = ability(std::ranges::any_of(record.invoked, is_answered_cas), calm, record);
   // A cas that is refused must not write. A client that takes it for a write gives no usable answer.
   if (!found.has_it && found.trouble.empty() && record.coverage.unusable_answers.empty()) judge(calm, record);
   return found;

@@ -33,7 +33,7 @@ Finding violation_of(const Model& model) {
 }
 
 bool is_one_of(const Counterexample& counterexample, const std::vector<std::string>& anomalies) {
-  return std::find(anomalies.begin(), anomalies.end(), name_of(counterexample.anomaly)) != anomalies.end();
+  return std::ranges::contains(anomalies, name_of(counterexample.anomaly));
 }
 
 Trial::Outcome outcome_of(const Subject& subject, const Scenario& scenario, const Finding& wanted, Site site, const CheckOptions& options) {
@@ -47,8 +47,8 @@ Trial::Outcome outcome_of(const Subject& subject, const Scenario& scenario, cons
 Trial trial_of(const Subject& subject, RunRecord record, const Finding& wanted, CheckOptions options) {
   if (record.why_unfinished() != nullptr) return {};
   if (wanted.grade != Grade::violated) {
-    const auto same = std::find_if(record.findings.begin(), record.findings.end(),
-                                   [&](const Finding& one) { return one.grade == wanted.grade && one.code == wanted.code; });
+    const auto same =
+        std::ranges::find_if(record.findings, [&](const Finding& one) { return one.grade == wanted.grade && one.code == wanted.code; });
     if (same == record.findings.end()) return {.outcome = Trial::Outcome::passes};
     Finding finding = *same;
     return {Trial::Outcome::fails, std::move(record), std::move(finding)};

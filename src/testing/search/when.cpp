@@ -84,7 +84,7 @@ Scenario random_ending(Scenario scenario, Time from, Random random) {
     fault.until = std::min(fault.until, last);
     schedule.push_back(std::move(fault));
   }
-  std::stable_sort(schedule.begin(), schedule.end(), [](const Fault& a, const Fault& b) { return a.at < b.at; });
+  std::ranges::stable_sort(schedule, [](const Fault& a, const Fault& b) { return a.at < b.at; });
   scenario.schedule = std::move(schedule);
   return scenario;
 }

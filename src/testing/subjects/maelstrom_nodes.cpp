@@ -178,7 +178,7 @@ std::optional<std::string> MaelstromNodes::refusal(const Site& site) const {
 std::optional<std::size_t> MaelstromNodes::invocation_of(const RunRecord& record, OpId op) const {
   const std::vector<Invoked>& all = record.invoked;
   const std::uint64_t line = record.history->line(op);
-  const auto found = std::partition_point(all.begin(), all.end(), [&](const Invoked& one) { return one.id < line; });
+  const auto found = std::ranges::partition_point(all, [&](const Invoked& one) { return one.id < line; });
   return found != all.end() && found->id == line ? std::optional(static_cast<std::size_t>(found - all.begin())) : std::nullopt;
 }
 
@@ -214,8 +214,8 @@ std::vector<Scenario> MaelstromNodes::forms_of(const Scenario& stretch) const {
     for (Fault& fault : *turned.schedule) {
       for (Node& node : fault.nodes) turn(node);
       for (auto& [from, to] : fault.blocked) turn(from), turn(to);
-      std::sort(fault.nodes.begin(), fault.nodes.end());
-      std::sort(fault.blocked.begin(), fault.blocked.end());
+      std::ranges::sort(fault.nodes);
+      std::ranges::sort(fault.blocked);
     }
     const auto has_worker = [&](const Call& call) { return call.session < stretch.workload.sessions; };
     if (std::all_of(turned.plan->begin(), turned.plan->end(), has_worker)) forms.push_back(std::move(turned));

@@ -57,8 +57,7 @@ std::optional<Result<Ending, RunRecord>> StartedCluster::run(const Job& job, con
 
 std::unique_ptr<StartedCluster> SnapshotPool::take(bool stops_at_exit, const Scenario& scenario) {
   const std::lock_guard lock(mutex_);
-  const auto found =
-      std::find_if(idle_.begin(), idle_.end(), [&](const auto& cluster) { return cluster->can_make(stops_at_exit, scenario); });
+  const auto found = std::ranges::find_if(idle_, [&](const auto& cluster) { return cluster->can_make(stops_at_exit, scenario); });
   if (found == idle_.end()) return std::make_unique<StartedCluster>(stops_at_exit, scenario);
   std::unique_ptr<StartedCluster> cluster = std::move(*found);
   idle_.erase(found);

@@ -259,7 +259,7 @@ TEST(AsBuiltIn, ReadsTheTextAsLuaDoes) {
   EXPECT_EQ(lua::alike_from("-- nothing but a comment"), 0u);
   for (const std::string broken :
        {"x = 1 function workload(client) choose()", "end end function workload", "function workload", "x = [==", "x = 'a\\"})
-    EXPECT_EQ(lua::may_choose(broken), broken.find("choose") != std::string::npos) << broken;
+    EXPECT_EQ(lua::may_choose(broken), broken.contains("choose")) << broken;
 }
 
 TEST(LuaText, SaysWhetherAnOperationIsLeftAlone) {

@@ -169,7 +169,7 @@ class Simulation {
       } else if (below(2) == 0) {
         store_.answer(request);
       }
-      auto free = std::find_if(busy_until.begin(), busy_until.end(), [&](int until) { return until < request.call; });
+      auto free = std::ranges::find_if(busy_until, [&](int until) { return until < request.call; });
       if (free == busy_until.end()) free = busy_until.emplace(free);
       *free = request.output ? request.response : std::numeric_limits<int>::max();
       request.client = static_cast<int>(free - busy_until.begin());
@@ -293,13 +293,13 @@ using Tried = std::set<std::pair<std::vector<const Request*>, Store>>;
 
 /// Whether the requests that are left have an order in which the store gives all their answers.
 bool has_order(const Store& store, const std::vector<const Request*>& left, bool real_time, Tried& tried) {
-  if (std::none_of(left.begin(), left.end(), [](const Request* request) { return request->output.has_value(); })) return true;
+  if (std::ranges::none_of(left, [](const Request* request) { return request->output.has_value(); })) return true;
   if (!tried.emplace(left, store).second) return false;
   for (const Request* next : left) {
     const auto precedes = [&](const Request* other) {
       return other->output && other->response < next->call && (real_time || other->client == next->client);
     };
-    if (std::any_of(left.begin(), left.end(), precedes)) continue;
+    if (std::ranges::any_of(left, precedes)) continue;
     Store after = store;
     if (after.answer(*next) != next->output && next->output) continue;
     std::vector<const Request*> rest = left;

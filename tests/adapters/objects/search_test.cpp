@@ -62,12 +62,12 @@ std::string recorded(const std::string& object, int operations, int clients, uns
   std::vector<Operation> all;
   std::vector<Time> free(static_cast<std::size_t>(clients));
   for (int i = 0; i < operations; ++i) {
-    const auto client = std::min_element(free.begin(), free.end());
+    const auto client = std::ranges::min_element(free);
     const Time call = *client + 1 + up_to(40), end = call + 2 + up_to(400);
     *client = end;
     all.push_back({call + up_to(end - call + 1), call, end, static_cast<int>(client - free.begin())});
   }
-  std::sort(all.begin(), all.end(), [](const Operation& a, const Operation& b) { return a.effect < b.effect; });
+  std::ranges::sort(all, [](const Operation& a, const Operation& b) { return a.effect < b.effect; });
   std::string lines;
   std::deque<int> items;
   int value = 0, sum = 0;

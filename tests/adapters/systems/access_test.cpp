@@ -97,7 +97,7 @@ TEST(DeploymentOf, ReadsOrRefusesRandomTextAndClioHidesWhatItTakesForThePassword
     ASSERT_EQ(urls_without_passwords(at), "db://me:***@host:9/d") << at;
     const Secrets secrets("--at " + shell_quoted(at));
     ASSERT_EQ(secrets.command().find("ZZ"), std::string::npos) << at;
-    ASSERT_EQ(secrets.hidden_in(read.access.password.value_or("") + "!").find("ZZ") != std::string::npos, password == "ZZ") << at;
+    ASSERT_EQ(secrets.hidden_in(read.access.password.value_or("") + "!").contains("ZZ"), password == "ZZ") << at;
   }
   EXPECT_GT(accepted, 4000U);
 }

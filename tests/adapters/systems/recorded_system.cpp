@@ -47,7 +47,7 @@ std::size_t RecordedSystem::count(Status status) const {
 }
 
 bool RecordedSystem::happened(const std::string& event) const {
-  return std::any_of(result_.events.begin(), result_.events.end(), [&](const std::string& one) { return one.starts_with(event); });
+  return std::ranges::any_of(result_.events, [&](const std::string& one) { return one.starts_with(event); });
 }
 
 }  // namespace clio::test

@@ -55,7 +55,7 @@ TEST(OldCertificates, HaveSuccessorsThatProveTheRightVerdict) {
     Budget budget{Limits{}};
     const Result<std::string, std::string> made = make(history, verdict, budget);
     ASSERT_TRUE(made) << old.history << ": " << made.error();
-    EXPECT_EQ(old.text.find("verdict " + std::string(name_of(verdict.answer))) != std::string::npos, old.reason.empty()) << old.history;
+    EXPECT_EQ(old.text.contains("verdict " + std::string(name_of(verdict.answer))), old.reason.empty()) << old.history;
   }
 }
 

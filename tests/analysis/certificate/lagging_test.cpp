@@ -72,7 +72,7 @@ TEST(ProcessOrders, ProveEveryRandomHistoryThatHolds) {
       const auto hides_source = [&](const verify::Reading& r) {
         return r.other || (history.kind(r.op) == Kind::cas && history.value(r.op) == r.wanted);
       };
-      if (!execution && std::any_of(facts.readings.begin(), facts.readings.end(), hides_source)) continue;
+      if (!execution && std::ranges::any_of(facts.readings, hides_source)) continue;
       ASSERT_TRUE(execution);
       ASSERT_NO_THROW(verify::require_satisfied(facts, *execution, steps));
       ++proved;

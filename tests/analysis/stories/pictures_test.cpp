@@ -31,7 +31,7 @@ std::string flaws_of_pictures(const History& history, const std::vector<const Mo
     pictured.insert(pictured.end(), named.begin(), named.end());
     const History alone = sub_history(history, story.counterexample->shown).history;
     const auto allows = [&](const Model* model) { return oracle::satisfied_by_definition(alone, *model); };
-    if (const auto model = std::find_if(named.begin(), named.end(), allows); model != named.end())
+    if (const auto model = std::ranges::find_if(named, allows); model != named.end())
       flaws += std::string((*model)->id) + " allows this story: " + story.counterexample->explanation + "\n" + draw_lecture(alone);
   }
   for (const Model* model : {&kLinearizable, &kSequential, &kCausal, &kSerializable, &kSnapshotIsolation}) {

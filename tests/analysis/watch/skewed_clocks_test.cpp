@@ -93,7 +93,7 @@ std::string skewed_recording(const std::string& sort, int operations, std::mt199
     lines.emplace_back(
         response, "{\"complete\":" + std::to_string(id) + ",\"status\":" + (roll(20) == 0 ? "\"unknown\"" : "\"ok\"" + exchange.answer));
   }
-  std::stable_sort(lines.begin(), lines.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+  std::ranges::stable_sort(lines, [](const auto& a, const auto& b) { return a.first < b.first; });
   std::string text = R"({"clio_recording":1,"object":")" + object + R"(","clock":{"uncertainty":)" + std::to_string(uncertainty) + "}}\n";
   for (const auto& [time, line] : lines) text += line + ",\"time\":" + std::to_string(time) + "}\n";
   return text;

@@ -308,7 +308,7 @@ TEST(Watch, GoesOnAfterAViolationAndTellsEachOnce) {
     }
   }
   EXPECT_GT(lines.size(), 3u);
-  EXPECT_TRUE(std::is_sorted(lines.begin(), lines.end()) && std::adjacent_find(lines.begin(), lines.end()) == lines.end());
+  EXPECT_TRUE(std::ranges::is_sorted(lines) && std::ranges::adjacent_find(lines) == lines.end());
   EXPECT_EQ(watch.standings().front().violations, lines.size());
 }
 
@@ -386,7 +386,7 @@ TEST(WatchKeepGoing, ProvesEachViolationAndMissesNoneAmongCompareAndSets) {
     const std::vector<Violation> brief =
         keep_watching(text, {.models = settings.models, .late_operations = 0, .explained_max = 0}, same_dice);
     const auto same_line = [](const Violation& a, const Violation& b) { return a.line == b.line; };
-    ASSERT_TRUE(std::equal(explained.begin(), explained.end(), brief.begin(), brief.end(), same_line)) << "seed " << seed;
+    ASSERT_TRUE(std::ranges::equal(explained, brief, same_line)) << "seed " << seed;
     for (const Violation& violation : explained) {
       shown[index(completed_in(text, violation.line))] = Shown::as_unknown;
       ASSERT_EQ(check(history, kLinearizable).answer, Answer::violated) << "seed " << seed;

@@ -32,7 +32,7 @@ struct LevelTransaction {
   std::size_t call = 0, response = 0;
 
   [[nodiscard]] bool writes(std::size_t key) const {
-    return std::any_of(steps.begin(), steps.end(), [&](const LevelStep& step) { return step.key == key && step.written != 0; });
+    return std::ranges::any_of(steps, [&](const LevelStep& step) { return step.key == key && step.written != 0; });
   }
 };
 
@@ -111,7 +111,7 @@ bool has_strong_snapshot(const LevelHistory& history, const std::vector<std::siz
       history.write(step, state);
       return step.written != 0 || txn.outcome != "ok" || step.read == state[step.key];
     };
-    if (std::all_of(txn.steps.begin(), txn.steps.end(), fits)) return true;
+    if (std::ranges::all_of(txn.steps, fits)) return true;
   }
   return false;
 }
@@ -121,7 +121,7 @@ bool is_strong_snapshot_isolated(const LevelHistory& history, std::vector<std::s
   bool complete = true;
   for (std::size_t next = 0; next < history.transactions.size(); ++next) {
     const LevelTransaction& txn = history.transactions[next];
-    if (txn.outcome == "fail" || std::find(order.begin(), order.end(), next) != order.end()) continue;
+    if (txn.outcome == "fail" || std::ranges::contains(order, next)) continue;
     complete = complete && txn.outcome != "ok";
     order.push_back(next);
     states.push_back(states.back());
@@ -149,26 +149,25 @@ bool appends_fit(const LevelHistory& history, const std::vector<std::size_t>& or
       reached = append.mapped();
     }
   }
-  return std::all_of(place_of.begin(), place_of.end(), [&](const auto& unread) { return unread.second >= reached; });
+  return std::ranges::all_of(place_of, [&](const auto& unread) { return unread.second >= reached; });
 }
 
 /// Tries every order of the transactions. The longest read of each list has to fit it, and no read may have an element twice.
 bool has_no_write_cycle(LevelHistory history) {
-  std::sort(history.transactions.begin(), history.transactions.end(), [](const auto& a, const auto& b) { return a.call < b.call; });
+  std::ranges::sort(history.transactions, [](const auto& a, const auto& b) { return a.call < b.call; });
   LevelState longest;
   for (const LevelTransaction& txn : history.transactions) {
     for (const LevelStep& step : txn.steps) {
       if (step.written != 0 || txn.outcome != "ok") continue;
-      if (std::any_of(step.read.begin(), step.read.end(), [&](int v) { return std::count(step.read.begin(), step.read.end(), v) > 1; }))
-        return false;
+      if (std::ranges::any_of(step.read, [&](int v) { return std::count(step.read.begin(), step.read.end(), v) > 1; })) return false;
       if (step.read.size() >= longest[step.key].size()) longest[step.key] = step.read;
     }
   }
   std::vector<std::size_t> order(history.transactions.size());
-  std::iota(order.begin(), order.end(), 0);
+  std::ranges::iota(order, 0);
   do {
     if (appends_fit(history, order, 0, longest[0]) && appends_fit(history, order, 1, longest[1])) return true;
-  } while (std::next_permutation(order.begin(), order.end()));
+  } while (std::ranges::next_permutation(order).found);
   return false;
 }
 

@@ -142,8 +142,8 @@ std::vector<Violation> violations_for(const ExpectedRow& row, const std::string&
   for (const Json& result : report->find("results")->items) {
     if (result.find("violation") == nullptr) continue;
     const std::string id = string_at(result, "model");
-    violations.push_back({id, *result.find("violation"),
-                          std::any_of(weakest.begin(), weakest.end(), [&](const Json& one) { return *one.scalar.as_string() == id; })});
+    violations.push_back(
+        {id, *result.find("violation"), std::ranges::any_of(weakest, [&](const Json& one) { return *one.scalar.as_string() == id; })});
   }
   return violations;
 }
@@ -155,7 +155,7 @@ Strings faults_of_layout(const std::string& block) {
   const Strings lines = lines_in(block);
   Strings faults;
   if (lines.size() > kLinesMax) faults.emplace_back("too many lines");
-  if (std::any_of(lines.begin(), lines.end(), [](const std::string& line) { return columns_in(line) > kColumnsMax; }))
+  if (std::ranges::any_of(lines, [](const std::string& line) { return columns_in(line) > kColumnsMax; }))
     faults.emplace_back("a line is too wide");
   if (std::regex_search(block, kStamp)) faults.emplace_back("a raw time stamp");
   return faults;
@@ -172,8 +172,7 @@ Strings faults_of_story(const std::string& block, const Json& violation, const H
   }
   const OpId blamed = operation_of(*violation.find("blamed"), history);
   const Json* shown = violation.find("shown");
-  if (shown == nullptr ||
-      std::none_of(shown->items.begin(), shown->items.end(), [&](const Json& id) { return operation_of(id, history) == blamed; }))
+  if (shown == nullptr || std::ranges::none_of(shown->items, [&](const Json& id) { return operation_of(id, history) == blamed; }))
     faults.emplace_back("the blamed operation is not shown");
   const std::uint32_t line = history.line(blamed);
   if (line != 0 && !mentions_line(unwrapped(block), line)) faults.emplace_back("the line of the blamed operation is missing");
@@ -216,7 +215,7 @@ class ExplanationLimits : public testing::Test {
     ASSERT_GE(violated_files_, files_min);
     for (std::vector<std::size_t>* words : {&words_with_model_, &words_classified_}) {
       ASSERT_FALSE(words->empty());
-      std::sort(words->begin(), words->end());
+      std::ranges::sort(*words);
       const std::size_t median = (*words)[words->size() / 2];
       const char* const how = words == &words_with_model_ ? "with -m" : "without -m";
       std::cout << violated_files_ << " violated histories " << how << ": " << words->size() << " blocks, " << median

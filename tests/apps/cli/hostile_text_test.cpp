@@ -161,7 +161,7 @@ TEST_F(HostileText, OfTheCommandLineIsShownAsText) {
 TEST_F(HostileText, IsShownAsTextInFilesToo) {
   const auto expect_printable_file = [&](const std::string& name, std::vector<std::string> arguments) {
     const std::string path = folder_ / name;
-    std::replace(arguments.begin(), arguments.end(), std::string("OUT"), path);
+    std::ranges::replace(arguments, std::string("OUT"), path);
     (void)run_clio(arguments);
     std::ifstream file(path, std::ios::binary);
     expect_printable({.text = with_replaced({std::istreambuf_iterator<char>(file), {}}, "\t", " ")}, name);

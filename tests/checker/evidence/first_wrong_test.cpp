@@ -35,13 +35,13 @@ class AllOrders {
  private:
   void place(unsigned placed, const std::string& state, const Value& answer) {
     const auto is_placed = [&](OpId op) { return (placed >> index(op) & 1U) != 0; };
-    if (std::all_of(checked_.begin(), checked_.end(), is_placed)) {
+    if (std::ranges::all_of(checked_, is_placed)) {
       found_.insert(answer);
       return;
     }
     for (const OpId op : participants_of(history_)) {
       const auto comes_first = [&](OpId other) { return !is_placed(other) && certainly_before(history_, model_, other, op); };
-      if (is_placed(op) || std::any_of(checked_.begin(), checked_.end(), comes_first)) continue;
+      if (is_placed(op) || std::ranges::any_of(checked_, comes_first)) continue;
       Value number;
       UserObject::Call call = call_of(history_, op, number);
       const bool fixed = op != checked_.back() && std::count(checked_.begin(), checked_.end(), op) != 0;
@@ -113,8 +113,8 @@ TEST(FirstWrongAnswer, OfAScriptIsTheOneThatAllOrdersShowWithTheSameRightAnswers
       for (const Value& answer : offered.fitting) ASSERT_TRUE(right.contains(answer)) << answer.to_json();
       const Story story = story_of_first_wrong(prefixes, first, true, decide_by_schedule, budget);
       ASSERT_EQ(story.blamed, checked.back());
-      ASSERT_EQ(story.explanation.find("expected") != std::string::npos, right.size() == 1) << story.explanation;
-      ASSERT_EQ(story.explanation.find("a result such as") != std::string::npos, right.size() > kRightAnswersMax) << story.explanation;
+      ASSERT_EQ(story.explanation.contains("expected"), right.size() == 1) << story.explanation;
+      ASSERT_EQ(story.explanation.contains("a result such as"), right.size() > kRightAnswersMax) << story.explanation;
       ++by_right_answers[std::min(right.size(), kRightAnswersMax + 1)];
     }
   }

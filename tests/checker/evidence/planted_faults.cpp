@@ -76,7 +76,7 @@ class FaultyRun {
       State state = found;
       if (kind != Kind::append) std::erase(state, value);
       if (kind != Kind::remove) state.push_back(value);
-      if (kind == Kind::add) std::sort(state.begin(), state.end());
+      if (kind == Kind::add) std::ranges::sort(state);
       return state;
     }
   };
@@ -104,7 +104,7 @@ class FaultyRun {
     std::array<Time, kClients> free_at{};
     std::array<int, kClients> timeouts{};  // a client goes on as a new process after each
     while (std::ssize(requests_) < count) {
-      const auto client = static_cast<std::size_t>(std::min_element(free_at.begin(), free_at.end()) - free_at.begin());
+      const auto client = static_cast<std::size_t>(std::ranges::min_element(free_at) - free_at.begin());
       Request request{.kind = random_kind(), .process = static_cast<int>(client) + kClients * timeouts[client], .key = dice_.below(keys)};
       if (request.kind != Kind::read) request.value = random_value();
       if (request.kind == Kind::cas) request.expected = random_value();
@@ -127,7 +127,7 @@ class FaultyRun {
 
   /// Sorts the requests by their effects, and gives each the state that it finds.
   void execute() {
-    std::stable_sort(requests_.begin(), requests_.end(), [](const Request& a, const Request& b) { return a.effect < b.effect; });
+    std::ranges::stable_sort(requests_, [](const Request& a, const Request& b) { return a.effect < b.effect; });
     std::array<State, 3> states;
     for (Request& request : requests_) {
       request.found = states[request.key];
@@ -211,7 +211,7 @@ class FaultyRun {
   }
 
   [[nodiscard]] Positions reads_of_the_retry() const {
-    const Request& retry = *std::find_if(requests_.begin(), requests_.end(), [](const Request& request) { return request.retry; });
+    const Request& retry = *std::ranges::find_if(requests_, [](const Request& request) { return request.retry; });
     return where([&](const Request& read) { return &read > &retry && read.key == retry.key && read.answered_read(); });
   }
 
@@ -278,7 +278,7 @@ class FaultyRun {
     const Request& lost = requests_[faulty_];
     const Positions twins =
         where([&](const Request& it) { return !it.culprit && it.acknowledged() && it.key == lost.key && it.value == lost.value; });
-    return std::any_of(twins.begin(), twins.end(), [&](std::size_t twin) { return linearizable_without(std::array{twin}); });
+    return std::ranges::any_of(twins, [&](std::size_t twin) { return linearizable_without(std::array{twin}); });
   }
 
   /// Judges the faulty key. Requests that timed out long before the fault get their true outcome.
@@ -286,7 +286,7 @@ class FaultyRun {
     const Request& faulty = requests_[faulty_];
     std::vector<Request> rest;
     for (std::size_t i = 0; i < requests_.size(); ++i) {
-      if (requests_[i].key != faulty.key || std::find(removed.begin(), removed.end(), i) != removed.end()) continue;
+      if (requests_[i].key != faulty.key || std::ranges::contains(removed, i)) continue;
       Request& request = rest.emplace_back(requests_[i]);
       if (request.status == Status::unknown && request.response < faulty.call)
         request.status = request.applied() ? Status::ok : Status::fail;
@@ -302,7 +302,7 @@ class FaultyRun {
 
   [[nodiscard]] static std::vector<Request> by_call(std::vector<Request> requests) {
     std::erase_if(requests, [](const Request& request) { return request.retry; });
-    std::stable_sort(requests.begin(), requests.end(), [](const Request& a, const Request& b) { return a.call < b.call; });
+    std::ranges::stable_sort(requests, [](const Request& a, const Request& b) { return a.call < b.call; });
     return requests;
   }
 

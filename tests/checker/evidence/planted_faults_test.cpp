@@ -54,9 +54,7 @@ const PlantedCase kPlantedCases[] = {
     {"DirtyReadOfSet", {StoreFault::dirty_read, Object::set}, Anomaly::aborted_read},
 };
 
-bool is_among(OpId op, const std::vector<OpId>& operations) {
-  return std::find(operations.begin(), operations.end(), op) != operations.end();
-}
+bool is_among(OpId op, const std::vector<OpId>& operations) { return std::ranges::contains(operations, op); }
 
 bool blames_the_culprit(const Counterexample& told, const FaultyHistory& faulty) {
   return is_among(told.blamed, faulty.culprits) && (faulty.doubled == kNoOp || is_among(faulty.doubled, told.shown));
@@ -154,8 +152,7 @@ TEST_P(PlantedFaultsWithoutAModel, AreNamedAndBlamedInOneBlock) {
     const auto is_unexplained = [&](const Model& model) {
       const Verdict* const verdict = verdict_on(judgement, model);
       const std::vector<const Verdict*>& first = told.front().verdicts;
-      return verdict->counterexample &&
-             std::none_of(first.begin(), first.end(), [&](const Verdict* v) { return implies(model, *v->model); });
+      return verdict->counterexample && std::ranges::none_of(first, [&](const Verdict* v) { return implies(model, *v->model); });
     };
     if (told.size() > 1 && !is_unexplained(kSequential) && !is_unexplained(kCausal)) ++told_twice;
     note_if_wrong(faulty, *told.front().verdicts.front());

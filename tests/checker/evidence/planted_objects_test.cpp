@@ -147,7 +147,7 @@ TEST_P(PlantedSlips, GetTheirNameAndTheBlame) {
     const Counterexample& found = *verdict.counterexample;
     ASSERT_LE(found.shown.size(), kShownOperationsMax);
     ASSERT_EQ(found.degraded.find("a bug"), std::string::npos) << found.degraded;
-    const bool right = any_read ? std::binary_search(found.shown.begin(), found.shown.end(), culprit) : found.blamed == culprit;
+    const bool right = any_read ? std::ranges::binary_search(found.shown, culprit) : found.blamed == culprit;
     ++violated;
     named += found.anomaly == planted.anomaly ? 1 : 0;
     blamed += right ? 1 : 0;

@@ -48,7 +48,7 @@ History with_one_stale_read() {
 TEST(SharedTimes, EndTheSearchesThatRemainAfterAViolation) {
   const std::vector<Verdict> verdicts = classify(with_one_stale_read(), {.hurries_after_violation = true});
   const auto verdict_of = [&](const Model& model) {
-    return *std::find_if(verdicts.begin(), verdicts.end(), [&](const Verdict& verdict) { return *verdict.model == model; });
+    return *std::ranges::find_if(verdicts, [&](const Verdict& verdict) { return *verdict.model == model; });
   };
   ASSERT_EQ(verdict_of(kLinearizable).answer, Answer::violated);
   EXPECT_EQ(verdict_of(kLinearizable).counterexample->anomaly, Anomaly::stale_read);

@@ -162,8 +162,7 @@ bool expect_words_for_contradiction(const History& history, const Model& model, 
   const Words words = Words(history, operations).with_keys();
   const std::string headline = headline_of(at, *contradiction, words, kNoOp).text;
   SCOPED_TRACE(std::string(model.id) + ": " + headline + "\n" + show_transactions(history));
-  EXPECT_TRUE(
-      std::any_of(operations.begin(), operations.end(), [&](OpId op) { return headline.find(words.process(op)) != std::string::npos; }));
+  EXPECT_TRUE(std::ranges::any_of(operations, [&](OpId op) { return headline.contains(words.process(op)); }));
   EXPECT_LE(std::count(headline.begin(), headline.end(), '.'), 1);
   const bool names_more_reads = headline.contains("; the violation also ");
   EXPECT_LT(std::count(headline.begin(), headline.end(), ' '), names_more_reads ? 75 : 50);

@@ -34,7 +34,7 @@ bool views_are_accepted(const History& history, const Model& model, const ViewWi
 }
 
 bool all_views_are_serial(const ProcessViews& views) {
-  return std::all_of(views.witness.views.begin(), views.witness.views.end(), [](const ProcessView& view) { return view.serial; });
+  return std::ranges::all_of(views.witness.views, [](const ProcessView& view) { return view.serial; });
 }
 
 TEST(Views, ExistWhereverTheReferenceSaysThatAModelHolds) {

@@ -83,7 +83,7 @@ TEST(ValueBytes, SortListsWhateverOrderTheyCameIn) {
     EXPECT_EQ(one, other);
     Value::Array sorted = *value_bytes::value_of(one).as_array();
     for (Value& value : list) value = with_lists(value);
-    EXPECT_TRUE(std::is_permutation(sorted.begin(), sorted.end(), list.begin(), list.end()));
+    EXPECT_TRUE(std::ranges::is_permutation(sorted, list));
   }
 }
 

@@ -129,7 +129,7 @@ class Definitions {
   }
 
   void judge_order(const Step& send) {
-    const auto own = std::find_if(seen_.begin(), seen_.end(), [&](const Seen& seen) {
+    const auto own = std::ranges::find_if(seen_, [&](const Seen& seen) {
       return send.type == "ok" ? seen.by == &send : seen.key == send.key && seen.message == send.message;
     });
     if (own == seen_.end()) return;

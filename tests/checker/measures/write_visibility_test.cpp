@@ -29,7 +29,7 @@ class NaiveVisibility {
   [[nodiscard]] std::vector<OpId> lost() const {
     std::vector<OpId> lost;
     for (const OpId write : writes_) {
-      if (std::any_of(finals_.begin(), finals_.end(), [&](OpId read) { return misses(read, write); })) lost.push_back(write);
+      if (std::ranges::any_of(finals_, [&](OpId read) { return misses(read, write); })) lost.push_back(write);
     }
     return lost;
   }
@@ -39,7 +39,7 @@ class NaiveVisibility {
     std::vector<std::pair<OpId, Time>> delays;
     for (const OpId write : writes_) {
       const auto spoils = [&](OpId other) { return h_.object() == Object::counter ? h_.key(other) == h_.key(write) : other == write; };
-      if (std::any_of(gone.begin(), gone.end(), spoils)) continue;
+      if (std::ranges::any_of(gone, spoils)) continue;
       std::optional<Time> delay;
       for (const OpId read : reads_) {
         if (h_.key(read) != h_.key(write) || !precedes(write, read)) continue;
@@ -129,7 +129,7 @@ TEST_P(VisibilityOfAnObject, IsWhatTheDefinitionSays) {
     for (const WriteDelay& delay : write_delays(history).value_or(std::vector<WriteDelay>())) delays.emplace_back(delay.write, delay.time);
     ASSERT_EQ(delays, naive.delays()) << round;
     with_loss += lost.count > 0 ? 1 : 0;
-    with_delay += std::any_of(delays.begin(), delays.end(), [](const auto& delay) { return delay.second > 0; }) ? 1 : 0;
+    with_delay += std::ranges::any_of(delays, [](const auto& delay) { return delay.second > 0; }) ? 1 : 0;
   }
   EXPECT_GT(with_loss, 100u);
   EXPECT_GT(with_delay, 100u);

@@ -80,7 +80,7 @@ TEST(Outcomes, ThreePrintingProcessesHaveTheSignaturesOfTheirInterleavings) {
       if (step > 0) signature[2 * process + step - 1] = variables[step - 1 < process ? step - 1 : step];
     }
     printed.insert(signature);
-  } while (std::next_permutation(turns.begin(), turns.end()));
+  } while (std::ranges::next_permutation(turns).found);
   EXPECT_EQ(allowed, printed);
 }
 

@@ -113,7 +113,7 @@ class StaleTable {
                                                                        {R"(,"prefix":"a")", {"a", "ab"}}};
     auto [range, keys] = ranges[dice_.below(is_final ? 2 : std::size(ranges))];
     const bool descending = dice_.chance(30);
-    if (descending) std::reverse(keys.begin(), keys.end());
+    if (descending) std::ranges::reverse(keys);
     const std::pair<const char*, bool (*)(int)> predicates[] = {{"", [](int) { return true; }},
                                                                 {R"(,"where":["mod",2,0])", [](int value) { return value % 2 == 0; }},
                                                                 {R"(,"where":["=",2])", [](int value) { return value == 2; }},
@@ -150,7 +150,7 @@ bool may_stay_unknown(const Verdict& verdict) {
 /// The search may overlook an order only if it needs an operation that timed out.
 void expect_timed_order_if_there_is_one(const History& history) {
   const std::vector<OpId> all = all_operations(history);
-  if (!history.timed() || std::any_of(all.begin(), all.end(), [&](OpId op) { return history.status(op) == Status::unknown; })) return;
+  if (!history.timed() || std::ranges::any_of(all, [&](OpId op) { return history.status(op) == Status::unknown; })) return;
   Budget budget{Limits{}};
   EXPECT_EQ(scans::find_timed_order(BaseRelations(history), scans::Ranges(history), budget).order.has_value(),
             oracle::verdict_with_scans(history, kStrictSerializable));
@@ -172,8 +172,7 @@ class RandomScans : public testing::TestWithParam<ScanMixture> {
     EXPECT_TRUE(found.validated && !found.disputed) << found.degraded;
     EXPECT_EQ((found.explanation + found.proof).find("shadow"), std::string::npos) << found.explanation << found.proof;
     const bool has_transactions = history.transactional() || verdict.model->unit == Unit::transaction;
-    EXPECT_TRUE(has_transactions || (found.explanation + found.proof).find("transaction") == std::string::npos)
-        << found.explanation << found.proof;
+    EXPECT_TRUE(has_transactions || !(found.explanation + found.proof).contains("transaction")) << found.explanation << found.proof;
     if (*verdict.model == kEventual) return;
     EXPECT_EQ(oracle::verdict_with_scans(sub_history(history, found.operations).history, *verdict.model), false) << found.explanation;
   }

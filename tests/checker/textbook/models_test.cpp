@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <string>
 #include <vector>
 
@@ -39,7 +40,8 @@ DrawnSteps random_steps(oracle::Dice& dice) {
   }
   const bool with_ends = dice.chance(50);
   for (int transaction = 1; with_ends && transaction <= transactions; ++transaction) {
-    const auto last = std::find_if(steps.rbegin(), steps.rend(), [&](const DrawnStep& step) { return step.transaction == transaction; });
+    const auto last =
+        std::ranges::find_if(std::views::reverse(steps), [&](const DrawnStep& step) { return step.transaction == transaction; });
     if (last == steps.rend() || dice.chance(10)) continue;
     steps.insert(last.base() + dice.between(0, steps.end() - last.base()), {dice.chance(20) ? 'a' : 'c', transaction, '\0', 0});
   }
@@ -58,9 +60,8 @@ std::string text_of(const DrawnSteps& steps) {
 DrawnSteps committed_projection(DrawnSteps steps) {
   const DrawnSteps all = steps;
   const auto has = [&](char letter, int transaction) {
-    return std::any_of(all.begin(), all.end(), [&](const DrawnStep& step) {
-      return step.letter == letter && (transaction == 0 || step.transaction == transaction);
-    });
+    return std::ranges::any_of(
+        all, [&](const DrawnStep& step) { return step.letter == letter && (transaction == 0 || step.transaction == transaction); });
   };
   std::erase_if(steps, [&](const DrawnStep& step) {
     return step.key == '\0' || has('a', step.transaction) || (has('c', 0) && !has('c', step.transaction));
@@ -93,10 +94,10 @@ bool brute_force(const DrawnSteps& all, const Model& model) {
   std::vector<int> ranks{0, 1, 2, 3, 4};
   do {
     DrawnSteps serial = steps;
-    std::stable_sort(serial.begin(), serial.end(),
-                     [&](const DrawnStep& a, const DrawnStep& b) { return ranks[a.transaction - 1] < ranks[b.transaction - 1]; });
+    std::ranges::stable_sort(serial,
+                             [&](const DrawnStep& a, const DrawnStep& b) { return ranks[a.transaction - 1] < ranks[b.transaction - 1]; });
     if (model == kConflictSerializable ? keeps_conflicts(serial) : outcome_of(serial) == outcome_of(steps)) return true;
-  } while (std::next_permutation(ranks.begin(), ranks.end()));
+  } while (std::ranges::next_permutation(ranks).found);
   return false;
 }
 

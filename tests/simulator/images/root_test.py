@@ -39,7 +39,7 @@ class Paths(ImageTest):
         return subprocess.run([*unshare, "sh", "-c", script, root, *arguments], capture_output=True, text=True, check=True).stdout
 
     def test_random_calls_have_the_results_of_a_chroot(self):
-        layer = [file("random", self.compile("paths.cpp", "-std=c++20", "-static", compiler="c++"), 0o755), directory("proc"),
+        layer = [file("random", self.compile("paths.cpp", "-std=c++23", "-static", compiler="c++"), 0o755), directory("proc"),
                  directory("pa"), directory("pa/pa"), directory("pa/pa/pb"), file("pa/pa/pb/pa", "deep"), file("pa/pb", "in the image"),
                  link("pa/pc", "../pb"), link("pa/pd", "/pa/pa"), link("pa/pe", "../../../.."), directory("pb"), file("pb/pa", "other"),
                  link("pb/pb", str(self.outside)), link("pb/pc", "pc"), link("pb/pd", str(self.outside / "pb")), link("pc", "pa/pd/pb")]

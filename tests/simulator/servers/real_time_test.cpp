@@ -88,8 +88,7 @@ TEST_F(RealTime, ServersReachEachOtherThroughProxiesThatTellTheTrace) {
   EXPECT_EQ(kept("n1/k0"), kept("n0/k0"));
   EXPECT_EQ(traced(What::delivered, "bytes: {"), 10) << "each write, also the closing one, and its answer after the half-close";
   EXPECT_EQ(traced(What::invoked), 5);
-  EXPECT_TRUE(
-      std::is_sorted(result_.trace.begin(), result_.trace.end(), [](const auto& one, const auto& other) { return one.at < other.at; }));
+  EXPECT_TRUE(std::ranges::is_sorted(result_.trace, [](const auto& one, const auto& other) { return one.at < other.at; }));
   EXPECT_EQ(kept("logs/n1-server.log"), "clio: started\nfound []\nclio: the run is over\n");
 }
 
@@ -172,8 +171,7 @@ TEST_F(RealTime, APartitionCutsASingleServerOffFromItsClients) {
   config_.schedule = {{.kind = FaultKind::partition, .at = 0, .until = 200 * kMs, .side = store::NodeSet::first(1)}};
   plan_writes({10 * kMs});
   ASSERT_EQ(record(), "");
-  const auto completed =
-      std::find_if(result_.trace.begin(), result_.trace.end(), [](const auto& event) { return event.what == What::completed; });
+  const auto completed = std::ranges::find_if(result_.trace, [](const auto& event) { return event.what == What::completed; });
   ASSERT_NE(completed, result_.trace.end());
   EXPECT_GE(completed->at, 199 * kMs);
 }

@@ -73,7 +73,7 @@ std::vector<Fact> kept_by_both(const RealResult& real) {
   const auto consider = [&](const Fact& fact) {
     const long last = fact.in(states.back());
     const auto has_it = [&](const FolderState& state) { return fact.in(state) == last; };
-    const bool lasts = std::all_of(std::find_if(states.begin(), states.end(), has_it), states.end(), has_it);
+    const bool lasts = std::all_of(std::ranges::find_if(states, has_it), states.end(), has_it);
     if (lasts && has_it(real.ext4) && has_it(real.xfs)) kept.push_back(fact);
   };
   for (const auto& [name, size] : sizes) {

@@ -170,7 +170,7 @@ bool StoreTruth::depends_on(std::size_t op, std::size_t write, std::span<const s
         return shows(b, a) ||
                (b != op && a < b && first.session == run_.operations[b].session && first.status == store::Completed::Status::ok);
       };
-      if (std::any_of(after.begin(), after.end(), precedes)) after.insert(b);
+      if (std::ranges::any_of(after, precedes)) after.insert(b);
     }
   }
   return after.contains(op);
@@ -211,7 +211,7 @@ std::string StoreTruth::cause(std::size_t read, std::size_t write, std::span<con
   const auto loses_it_later = [&](const Moment& takeover) {
     return takeover.event > got->second.front() && !takeover.writes.contains(write);
   };
-  return lags && std::any_of(takeovers_.begin(), takeovers_.end(), loses_it_later) ? "failover and " + cause : "failover";
+  return lags && std::ranges::any_of(takeovers_, loses_it_later) ? "failover and " + cause : "failover";
 }
 
 }  // namespace clio::test

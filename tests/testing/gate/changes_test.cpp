@@ -140,7 +140,7 @@ TEST_F(ChangingServers, CountAsDownWhileTheyShutDown) {
   ASSERT_EQ(shell("\"$clio\" record --server-file servers.json --clients 1 --ops 8 --think 1s -o run.jsonl "
                   "--faults restart,restart_every=500ms,restart_for=100ms"),
             0);
-  EXPECT_TRUE(asked().starts_with("v^v^") && asked().find("vv") == std::string::npos) << asked();
+  EXPECT_TRUE(asked().starts_with("v^v^") && !asked().contains("vv")) << asked();
   expect_said("because another node is still shutting down");
 }
 
@@ -206,7 +206,7 @@ TEST_F(ChangingServers, LeaveTheNewNamesToFilesThatHaveThem) {
   ASSERT_EQ(shell("\"$clio\" record --server-file servers.json --nodes 1 --clients 1 --ops 30 --think 200ms -o run.jsonl "
                   "--faults restart,members,command_every=500ms,command_for=100ms"),
             0);
-  EXPECT_TRUE(asked().find('R') != std::string::npos && asked().find('M') != std::string::npos) << said();
+  EXPECT_TRUE(asked().contains('R') && asked().contains('M')) << said();
 }
 
 }  // namespace

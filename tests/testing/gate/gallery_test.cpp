@@ -16,7 +16,7 @@ struct Exhibit {
 
 std::string name_of_exhibit(const testing::TestParamInfo<Exhibit>& info) {
   std::string name = std::to_string(info.index) + "_" + info.param.flaw;
-  std::replace(name.begin(), name.end(), '-', '_');
+  std::ranges::replace(name, '-', '_');
   return name;
 }
 void PrintTo(const Exhibit& exhibit, std::ostream* out) { *out << exhibit.flaw; }  // NOLINT(readability-identifier-naming): GoogleTest's
@@ -37,7 +37,7 @@ class Gallery : public GateOfServers, public testing::WithParamInterface<Exhibit
     }
     EXPECT_NE(report.find(GetParam().sign), std::string::npos) << said();
     if (GetParam().exit_status == 0) {
-      EXPECT_EQ(report.find("warning") == std::string::npos, GetParam().flaw == "none") << said();
+      EXPECT_EQ(!report.contains("warning"), GetParam().flaw == "none") << said();
     }
   }
 };

@@ -68,7 +68,7 @@ INSTANTIATE_TEST_SUITE_P(Each, HarshMachine,
                          }),
                          [](const testing::TestParamInfo<Fragile>& each) {
                            std::string name = each.param.way;
-                           std::replace(name.begin(), name.end(), '-', '_');
+                           std::ranges::replace(name, '-', '_');
                            return name;
                          });
 

@@ -138,7 +138,7 @@ TEST_F(GateOfObjects, AScenarioSendsTheRequestsThatItHolds) {
   std::string last;
   for (std::string line; std::getline(history, line);) last = line;
   std::vector<int> read = nlohmann::json::parse(last)["value"];
-  std::sort(read.begin(), read.end());
+  std::ranges::sort(read);
   EXPECT_EQ(read, (std::vector{3, 5}));
 }
 

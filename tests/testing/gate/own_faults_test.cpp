@@ -24,7 +24,7 @@ TEST_F(OwnFaults, AreScheduledTracedAndUndone) {
   file_["faults"] = {{"drain", {{"command", "echo drained {id}; printf D >>order"}, {"undo", "printf u >>order; grep -q uu order"}}}};
   ASSERT_EQ(record("--faults drain,command_every=500ms,command_for=200ms --trace trace.jsonl"), 0) << said();
   const std::string order = text_of(project_ / "order");
-  EXPECT_TRUE(order.starts_with("DuuDu") && order.ends_with("u") && order.find("DD") == std::string::npos) << order;
+  EXPECT_TRUE(order.starts_with("DuuDu") && order.ends_with("u") && !order.contains("DD")) << order;
   EXPECT_NE(said().find("drain on n0 from "), std::string::npos) << said();
   EXPECT_NE(text_of(project_ / "trace.jsonl").find("drain: drained 0"), std::string::npos);
   EXPECT_NE(text_of(project_ / "run.jsonl").find(R"("annotation":"drain on n0")"), std::string::npos);

@@ -77,7 +77,7 @@ TEST_F(Shards, ThatDoNotFitTogetherAreNamed) {
   const std::string changed = run({2, 3}, "changed", other);
   EXPECT_EQ(why_not({first, changed, third}),
             "shard 1/3 in " + first + " and shard 2/3 in " + changed + " were run with different configurations");
-  EXPECT_EQ(why_not({first, run({2, 4}, "four"), third}).find("were run with different numbers of shards") == std::string::npos, false);
+  EXPECT_EQ(!why_not({first, run({2, 4}, "four"), third}).contains("were run with different numbers of shards"), false);
   EXPECT_EQ(why_not({folder_.path().string() + "/a", folder_.write("empty/file", "")}).substr(0, 14), "found no shard");
 
   const fs::path file = fs::path(second) / ShardFile::kName;

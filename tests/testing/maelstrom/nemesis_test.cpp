@@ -37,7 +37,7 @@ TEST(DrawnFaults, CutInJepsensFourShapes) {
   for (const Fault& fault : faults_of(test)) {
     const std::string shape = event_of(fault, true, test).asked;
     ++shapes[shape];
-    EXPECT_TRUE(std::is_sorted(fault.blocked.begin(), fault.blocked.end()));
+    EXPECT_TRUE(std::ranges::is_sorted(fault.blocked));
     if (blocked.contains(shape)) {
       EXPECT_EQ(fault.blocked.size(), blocked.at(shape));
     }
@@ -55,7 +55,7 @@ TEST(DrawnFaults, LeaveEveryNodeOfARingAMajority) {
       ++rings;
       std::vector<std::size_t> heard(count, count);
       for (const auto& [from, to] : fault.blocked) --heard[index(to)];
-      EXPECT_EQ(*std::min_element(heard.begin(), heard.end()), count / 2 + 1) << count << " nodes";
+      EXPECT_EQ(*std::ranges::min_element(heard), count / 2 + 1) << count << " nodes";
     }
     EXPECT_GT(rings, 20U) << count << " nodes";
   }

@@ -45,7 +45,7 @@ class TwoNodes : public testing::Test {
     return sum / static_cast<double>(arrivals.size());
   }
   static bool in_order(const std::vector<Arrival>& arrivals) {
-    return std::is_sorted(arrivals.begin(), arrivals.end(), [](const Arrival& a, const Arrival& b) { return a.id < b.id; });
+    return std::ranges::is_sorted(arrivals, [](const Arrival& a, const Arrival& b) { return a.id < b.id; });
   }
   std::string refusal(std::string_view line) {
     const Result<Message, Mistake> read = message_in(line, 0, network_);

@@ -55,7 +55,7 @@ std::vector<NodeCase> node_cases(Wanted wanted) {
 std::string node_case_name(const testing::TestParamInfo<NodeCase>& info) {
   const NodeCase& row = info.param;
   std::string name = row.node + "_" + row.workload + "_" + (row.bug == "-" ? "" : row.bug + "_") + std::to_string(info.index);
-  std::replace(name.begin(), name.end(), '-', '_');
+  std::ranges::replace(name, '-', '_');
   return name;
 }
 
@@ -111,7 +111,7 @@ TEST_P(NodeWithABug, IsCaught) {
     const int status = run(seed);
     ASSERT_TRUE(status == 0 || status == 1) << file("output.log");
     const nlohmann::json findings = nlohmann::json::parse(file("store/latest/results.json")).at("findings");
-    if (status == 1 && std::any_of(findings.begin(), findings.end(), matches)) return;
+    if (status == 1 && std::ranges::any_of(findings, matches)) return;
   }
   FAIL() << "no seed gave the finding " << expected << "; the last one:\n" << file("output.log");
 }

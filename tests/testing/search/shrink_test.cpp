@@ -65,7 +65,7 @@ class ScenarioShrinking : public testing::Test {
   }
   static std::optional<std::size_t> place(const Scenario& scenario, std::int64_t number) {
     const std::vector<std::int64_t> all = numbers(scenario);
-    const auto found = std::find(all.begin(), all.end(), number);
+    const auto found = std::ranges::find(all, number);
     return found == all.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - all.begin()));
   }
   static Finding found(std::string code) { return {.grade = Grade::invalid, .code = std::move(code)}; }
@@ -161,7 +161,7 @@ TEST_F(ScenarioShrinking, CutsASingleNodeOffIfThatIsEnough) {
   const Fault::Links alone = links_of_node(kN2, 3);
   const Shrunk result = shrunk([&](const Scenario& scenario, RunRecord& made) {
     for (const Fault& fault : *scenario.schedule) {
-      if (std::includes(fault.blocked.begin(), fault.blocked.end(), alone.begin(), alone.end())) made.findings = {found("exited")};
+      if (std::ranges::includes(fault.blocked, alone)) made.findings = {found("exited")};
     }
   });
   EXPECT_EQ(result.smallest.schedule->at(0).blocked, alone);

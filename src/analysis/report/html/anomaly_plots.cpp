@@ -40,7 +40,7 @@ class PlotAxis {
   explicit PlotAxis(const History& history) : history_(history), length_(static_cast<double>(history.size())) {
     if (!history.timed()) return;
     const std::span<const Time> calls = history.columns().call.all();
-    const auto [earliest, latest] = std::minmax_element(calls.begin(), calls.end());
+    const auto [earliest, latest] = std::ranges::minmax_element(calls);
     origin_ = *earliest >= 0 && *earliest <= *latest / 2 ? 0 : static_cast<double>(*earliest);
     length_ = std::max(1.0, static_cast<double>(draw::end_of(history)) - origin_);
   }
@@ -88,8 +88,8 @@ std::map<std::int64_t, std::size_t> plot_lanes(const History& history, const Ano
     ++(group == kOtherLanes ? lanes[kOtherLanes] : counts[static_cast<std::size_t>(group)]);
   }
   std::vector<std::size_t> groups(counts.size());
-  std::iota(groups.begin(), groups.end(), std::size_t{0});
-  std::stable_sort(groups.begin(), groups.end(), [&](std::size_t a, std::size_t b) { return counts[a] > counts[b]; });
+  std::iota(groups.begin(), groups.end(), std::size_t{0});  // NOLINT(modernize-use-ranges)
+  std::ranges::stable_sort(groups, [&](std::size_t a, std::size_t b) { return counts[a] > counts[b]; });
   const std::size_t own_lanes = groups.size() <= kPlotLanesMax ? groups.size() : kPlotLanesMax - 1;
   for (std::size_t i = 0; i < groups.size(); ++i)
     lanes[i < own_lanes ? static_cast<std::int64_t>(groups[i]) : kOtherLanes] += counts[groups[i]];
@@ -182,7 +182,7 @@ OrderedJson anomaly_plots(const Judgement& judgement, const PageExtras& extras, 
                              {"exact", one.list.extent == AnomalyList::Extent::exact}});
   }
   const auto has_several = [](const ModelAnomalies& one) { return one.list.operations.size() > 1; };
-  if (history.size() < kFiguresFrom || std::none_of(all.begin(), all.end(), has_several)) return json;
+  if (history.size() < kFiguresFrom || std::ranges::none_of(all, has_several)) return json;
   const PlotAxis axis(history);
   json["plot"] = axis.json(shades_of(extras.trace, history));
   const BaseRelations relations(history);

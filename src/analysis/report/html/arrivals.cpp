@@ -17,14 +17,14 @@ struct NodeEvents {
 
   /// The last of `restarts` between two lines, or 0.
   [[nodiscard]] std::size_t restart_between(std::size_t first, std::size_t last) const {
-    const auto next = std::lower_bound(restarts.begin(), restarts.end(), last);
+    const auto next = std::ranges::lower_bound(restarts, last);
     return next != restarts.begin() && *std::prev(next) > first ? *std::prev(next) : 0;
   }
 
   /// Marks the last arrivals before an action of the node, unless they came before `since`. Returns the line of the very last, or 0.
   std::size_t mark_before(Time since, Time at, std::size_t line = std::numeric_limits<std::size_t>::max()) {
-    auto next = std::partition_point(arrivals.begin(), arrivals.end(),
-                                     [&](const Trace::Message* one) { return one->arrived <= at && one->arrival_line < line; });
+    auto next =
+        std::ranges::partition_point(arrivals, [&](const Trace::Message* one) { return one->arrived <= at && one->arrival_line < line; });
     if (next == arrivals.begin() || (*std::prev(next))->arrived < since) return 0;
     const Trace::Message& last = **std::prev(next);
     while (next != arrivals.begin() && (*--next)->arrived == last.arrived && !(*next)->precedes_action) (*next)->precedes_action = true;
@@ -47,7 +47,7 @@ void relate_arrivals(Trace& trace) {
     message.receiver_restart = nodes[message.to].restart_between(message.line, message.arrival_line);
   }
   for (NodeEvents& node : nodes)
-    std::sort(node.arrivals.begin(), node.arrivals.end(), [](const auto* a, const auto* b) { return a->arrival_line < b->arrival_line; });
+    std::ranges::sort(node.arrivals, [](const auto* a, const auto* b) { return a->arrival_line < b->arrival_line; });
 
   for (Trace::Note& note : trace.notes) {
     const bool is_exit = trace.texts[note.what] == "stopped" && note.text != 0;
@@ -56,7 +56,7 @@ void relate_arrivals(Trace& trace) {
     const auto hides_later = [&](const Trace::Gap& gap) {
       return gap.part == Trace::Part::events && gap.last_line > arrival && gap.first_line < note.line;
     };
-    if (nodes[note.node].restart_between(arrival, note.line) == 0 && std::none_of(trace.gaps.begin(), trace.gaps.end(), hides_later))
+    if (nodes[note.node].restart_between(arrival, note.line) == 0 && std::ranges::none_of(trace.gaps, hides_later))
       note.preceded_by = arrival;
   }
   const Time soon = 20'000 * trace.microsecond;  // long enough for a usual sync

@@ -35,7 +35,7 @@ Clues::Sender folded(const Trace& trace, const std::vector<std::size_t>& message
     const Trace::Message& message = trace.messages[entry.second.message];
     return std::tuple(!message.is_heartbeat, entry.second.times, message.arrival_line);
   };
-  return std::max_element(by_content.begin(), by_content.end(), [&](const auto& a, const auto& b) { return rank(a) < rank(b); })->second;
+  return std::ranges::max_element(by_content, [&](const auto& a, const auto& b) { return rank(a) < rank(b); })->second;
 }
 
 Clues::Receipt receipt_of(const History& history, const Trace& trace, OpId op, const Trace::Reply& reply) {
@@ -67,7 +67,7 @@ std::optional<Trace::Disagreement> disagreement_on_value(const Trace& trace, con
   }
   std::size_t tried = 0;
   for (const FollowedValues::Carrier& carrier : followed.carriers) {
-    const auto own = std::find_if(logged.begin(), logged.end(), [&](const Trace::Note* note) { return note->line == carrier.line; });
+    const auto own = std::ranges::find_if(logged, [&](const Trace::Note* note) { return note->line == carrier.line; });
     if (own == logged.end() || ++tried > kCarriersMax) continue;
     const std::string& text = trace.texts[(*own)->text];
     for (const Trace::Note* other : logged) {
@@ -101,8 +101,7 @@ std::optional<Clues::Restart> restart_at(const Trace& trace, const ProvenFaults:
 Clues clues_of(const History& history, const Counterexample* counterexample, const MissedUpdate& missed, const Trace& trace,
                const ProvenFaults& needed) {
   Clues clues{.disagreements = trace.disagreements, .struck = struck_messages(trace, needed.messages)};
-  const bool has_all_logs =
-      std::none_of(trace.gaps.begin(), trace.gaps.end(), [](const Trace::Gap& gap) { return gap.part == Trace::Part::logs; });
+  const bool has_all_logs = std::ranges::none_of(trace.gaps, [](const Trace::Gap& gap) { return gap.part == Trace::Part::logs; });
   for (const ProvenFaults::Stop& stop : has_all_logs ? needed.stops : std::vector<ProvenFaults::Stop>()) {
     if (const std::optional<Clues::Restart> restart = restart_at(trace, stop)) clues.restarts.push_back(*restart);
     if (clues.restarts.size() > kRestartsMax) clues.restarts.erase(clues.restarts.begin());
@@ -121,7 +120,7 @@ Clues clues_of(const History& history, const Counterexample* counterexample, con
 
 std::optional<Trace::Reply> reply_to(const History& history, const Trace& trace, OpId op) {
   const auto hides = [&](const Trace::Gap& gap) { return gap.part == Trace::Part::events && gap.from <= history.response(op); };
-  if (op == kNoOp || history.status(op) != Status::ok || trace.messages.empty() || std::any_of(trace.gaps.begin(), trace.gaps.end(), hides))
+  if (op == kNoOp || history.status(op) != Status::ok || trace.messages.empty() || std::ranges::any_of(trace.gaps, hides))
     return std::nullopt;
   const auto id = static_cast<std::int64_t>(index(history.id_in_file(history.first_of(history.transaction(op)))));
   for (const Trace::Reply& reply : trace.replies) {

@@ -68,7 +68,7 @@ void choose_updates(const History& history, const Counterexample& counterexample
         value.to_json() + (is_done ? " was " + std::string(verb) + " to " : " appears in an attempted update of ") + key + ".";
   };
   std::vector<OpId> told = counterexample.shown;
-  std::stable_partition(told.begin(), told.end(), [&](OpId op) { return op == counterexample.blamed; });
+  std::ranges::stable_partition(told, [&](OpId op) { return op == counterexample.blamed; });
   std::map<KeyId, Value::Array> lists;  // the first that was read
   for (const OpId op : told) {
     const Value written = written_by(history, op), answer = history.value_at(history.value(op));
@@ -82,7 +82,7 @@ void choose_updates(const History& history, const Counterexample& counterexample
       const OpId update = writers.of(element, history.key(op));
       if (!seen.insert(element).second || (update != kNoOp && history.key(update) != history.key(op))) follow(element, op);
     }
-    const auto [own, others] = std::mismatch(list.begin(), list.end(), other.begin(), other.end());
+    const auto [own, others] = std::ranges::mismatch(list, other);
     if (own != list.end()) follow(*own, op);
     if (others != other.end()) follow(*others, op);
   }
@@ -119,7 +119,7 @@ std::string excerpt_at(std::string_view text, std::size_t offset) {
   constexpr std::size_t kAround = 50;
   const std::size_t begin = offset - std::min(offset, kAround);
   std::string excerpt(text.substr(begin, 2 * kAround));
-  std::replace_if(excerpt.begin(), excerpt.end(), [](unsigned char c) { return c < ' ' || c > '~'; }, '.');
+  std::ranges::replace_if(excerpt, [](unsigned char c) { return c < ' ' || c > '~'; }, '.');
   return begin + excerpt.size() < text.size() ? excerpt + " …" : excerpt;
 }
 
@@ -131,7 +131,7 @@ std::vector<const Trace::Message*> messages_by_arrival(const Trace& trace) {
   const auto rank = [](const Trace::Message* one) {
     return one->lost || one->arrived == kNever ? std::pair(true, one->line) : std::pair(false, one->arrival_line);
   };
-  std::sort(all.begin(), all.end(), [&](const auto* a, const auto* b) { return rank(a) < rank(b); });
+  std::ranges::sort(all, [&](const auto* a, const auto* b) { return rank(a) < rank(b); });
   return all;
 }
 

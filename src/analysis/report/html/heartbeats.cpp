@@ -56,8 +56,7 @@ void mark_periodic(Trace& trace, const std::vector<Time>& calls) {
     const Time pace = is_first ? 0 : message.sent / 2 - last.sent / 2;  // halved, so that no trace can overflow it
     const bool is_steady = pace > 2000 * trace.microsecond && std::abs(pace - last.pace) < pace / 10;
     const bool repeats = !is_first && content == last.content;
-    const auto calls_between =
-        std::upper_bound(calls.begin(), calls.end(), message.sent) - std::upper_bound(calls.begin(), calls.end(), last.sent);
+    const auto calls_between = std::ranges::upper_bound(calls, message.sent) - std::ranges::upper_bound(calls, last.sent);
     if (is_steady && (calls_between == 0 || (repeats && calls_between > 1 && std::abs(pace - last.pace) < pace / 200))) ++beats[shape];
     const std::uint64_t changes = is_steady && !repeats ? places_of_changes(content, last.content, message.is_binary) : 0;
     const std::size_t counted = changes != 0 && changes == last.changes && calls_between == 0 ? last.counted + 1 : 0;
@@ -84,7 +83,7 @@ void keep_answers(Trace& trace) {
     steps.emplace_back(message.line, &message, !message.is_heartbeat);
     if (!message.lost && message.arrived != kNever) steps.emplace_back(message.arrival_line, &message, !message.is_heartbeat);
   }
-  std::sort(steps.begin(), steps.end());
+  std::ranges::sort(steps);
   std::map<std::pair<std::uint32_t, std::uint32_t>, Link> links;  // by the node that answers, and the one that asks
   for (const auto& [line, message, is_real] : steps) {
     if (line != message->line) {
@@ -106,7 +105,7 @@ void keep_answers(Trace& trace) {
 void find_heartbeats(Trace& trace, const History& history) {
   std::vector<Time> calls;
   for (std::size_t i = 0; i < history.size() && history.timed(); ++i) calls.push_back(history.call(id_at<OpId>(i)));
-  std::sort(calls.begin(), calls.end());
+  std::ranges::sort(calls);
   mark_periodic(trace, calls);
   keep_answers(trace);
   for (Trace::Message& message : trace.messages)

@@ -6,6 +6,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <ranges>
 #include <set>
 
 #include "src/analysis/report/html/clues.hpp"
@@ -82,7 +83,7 @@ class StoryTeller {
                          .claimed = claimed};
     failure.missed = missed_update(history_, *violation.headline, example);
     for (const OpId first : {failure.missed.read, example.blamed})
-      std::stable_partition(failure.operations.begin(), failure.operations.end(), [&](OpId op) { return op == first; });
+      std::ranges::stable_partition(failure.operations, [&](OpId op) { return op == first; });
     for (const OpId op : failure.operations)
       failure.showed_at = std::max(failure.showed_at, history_.response(op) == kNever ? history_.call(op) : history_.response(op));
     if (failure.missed.read != kNoOp && failure.missed.read != example.blamed) failure.showed_at = history_.response(failure.missed.read);
@@ -107,7 +108,7 @@ class StoryTeller {
     std::vector<StoryFailure> all;
     std::vector<Trace::Finding> findings = trace_.findings;
     const auto is_named = [&](const Trace::Finding& one) { return !one.reference.empty() && one.reference == extras_.finding; };
-    const bool has_named = std::stable_partition(findings.begin(), findings.end(), is_named) != findings.begin();
+    const bool has_named = std::ranges::stable_partition(findings, is_named).begin() != findings.begin();
     all.reserve(findings.size());
     for (const Trace::Finding& finding : findings) all.push_back(failure_of(finding));
     for (const Trace::Note& note : trace_.notes) {
@@ -129,10 +130,9 @@ class StoryTeller {
     std::vector<StoryFailure> all;
     for (const TestOutcome::Finding& finding : extras_.outcome->findings) {
       if (finding.weight == "warning") continue;
-      const auto told = std::find_if(violations_.begin(), violations_.end(), [&](const TellingViolation& one) {
-        return std::any_of(one.verdicts.begin(), one.verdicts.end(),
-                           [&](const Verdict* verdict) { return verdict->model->id == finding.model; }) ||
-               std::any_of(one.implied.begin(), one.implied.end(), [&](const Model* model) { return model->id == finding.model; });
+      const auto told = std::ranges::find_if(violations_, [&](const TellingViolation& one) {
+        return std::ranges::any_of(one.verdicts, [&](const Verdict* verdict) { return verdict->model->id == finding.model; }) ||
+               std::ranges::any_of(one.implied, [&](const Model* model) { return model->id == finding.model; });
       });
       const std::size_t end = finding.text.find('\n');
       all.push_back(told != violations_.end() ? failure_of(*told, model_named(finding.model))
@@ -216,8 +216,8 @@ class StoryTeller {
         reached.push_back(i);
       }
     }
-    std::sort(reached.begin(), reached.end(),
-              [&](std::size_t a, std::size_t b) { return trace_.messages[a].arrival_line < trace_.messages[b].arrival_line; });
+    std::ranges::sort(reached,
+                      [&](std::size_t a, std::size_t b) { return trace_.messages[a].arrival_line < trace_.messages[b].arrival_line; });
     return {{"operation", op}, {"node", reply.node}, {"at", reply.at}, {"reached", reached}, {"underWay", under_way}};
   }
 
@@ -242,7 +242,7 @@ class StoryTeller {
       if (is_between && is_theirs && lines.size() < messages + kLinesMax && seen.insert(masked_line(trace_.texts[note.text])).second)
         lines.push_back(note.line);
     }
-    std::sort(lines.begin(), lines.end());
+    std::ranges::sort(lines);
     return lines;
   }
 
@@ -271,7 +271,7 @@ class StoryTeller {
       if (history_.kind(op) == Kind::append && history_.key(op) == history_.key(update) && history_.call(op) < history_.call(update))
         earlier.insert(history_.value_at(history_.value(op)));
     }
-    const auto last = std::find_if(list->rbegin(), list->rend(), [&](const Value& one) { return earlier.contains(one); });
+    const auto last = std::ranges::find_if(std::views::reverse(*list), [&](const Value& one) { return earlier.contains(one); });
     constexpr std::ptrdiff_t kAround = 3;
     const auto place = last.base();
     const auto first = place - std::min(kAround, place - list->begin()), end = place + std::min(kAround, list->end() - place);

@@ -57,7 +57,7 @@ std::vector<StruckMessage> struck_messages(const Trace& trace, std::span<const M
     if (lines.size() == 1) found.push_back(first);
   }
   const auto arrival = [&](const StruckMessage& one) { return trace.messages[one.message].arrival_line; };
-  std::sort(found.begin(), found.end(), [&](const StruckMessage& a, const StruckMessage& b) { return arrival(a) < arrival(b); });
+  std::ranges::sort(found, [&](const StruckMessage& a, const StruckMessage& b) { return arrival(a) < arrival(b); });
   return found;
 }
 
@@ -66,7 +66,7 @@ double usual_delay(const Trace& trace) {
   for (const Trace::Message& message : trace.messages) {
     if (!message.lost && message.arrived != kNever) delays.push_back(delay_of(message));
   }
-  std::sort(delays.begin(), delays.end());
+  std::ranges::sort(delays);
   return delays.empty() ? 0 : delays[delays.size() / 4];
 }
 

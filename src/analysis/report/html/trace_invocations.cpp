@@ -17,10 +17,10 @@ namespace {
 std::vector<OpId> first_of_each_invocation(const History& history) {
   std::vector<OpId> firsts;
   for (std::size_t i = 0; i < history.transaction_count(); ++i) firsts.push_back(history.first_of(id_at<TxnId>(i)));
-  std::stable_sort(firsts.begin(), firsts.end(), [&](OpId a, OpId b) { return history.line(a) < history.line(b); });
+  std::ranges::stable_sort(firsts, [&](OpId a, OpId b) { return history.line(a) < history.line(b); });
   const auto same_line = [&](OpId a, OpId b) { return history.line(a) != 0 && history.line(a) == history.line(b); };
-  firsts.erase(std::unique(firsts.begin(), firsts.end(), same_line), firsts.end());
-  std::stable_sort(firsts.begin(), firsts.end(), [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
+  firsts.erase(std::ranges::unique(firsts, same_line).begin(), firsts.end());
+  std::ranges::stable_sort(firsts, [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
   return firsts;
 }
 
@@ -44,7 +44,7 @@ std::vector<OpId> operations_of_invocations(const std::vector<TracedInvocation>&
     };
     const auto early = [&](const TracedInvocation& invocation) { return invocation.at < call - tolerance; };
     std::optional<std::size_t> best;
-    auto i = static_cast<std::size_t>(std::partition_point(invocations.begin(), invocations.end(), early) - invocations.begin());
+    auto i = static_cast<std::size_t>(std::ranges::partition_point(invocations, early) - invocations.begin());
     for (; i < invocations.size() && invocations[i].at <= call + tolerance; ++i) {
       if (operations[i] == kNoOp && (!best || distance(i) < distance(*best))) best = i;
     }

@@ -42,17 +42,17 @@ std::vector<std::size_t> TraceSelection::nearest_first(const std::vector<Time>& 
   constexpr std::size_t kMomentsMax = 256;
   std::vector<std::size_t> centres, order(blocks_.size());
   for (const Time moment : moments) {
-    const auto found = std::partition_point(blocks_.begin(), blocks_.end(), [&](const Block& block) { return block.until < moment; });
+    const auto found = std::ranges::partition_point(blocks_, [&](const Block& block) { return block.until < moment; });
     const auto centre = static_cast<std::size_t>(found - blocks_.begin());
-    if (std::find(centres.begin(), centres.end(), centre) == centres.end()) centres.push_back(centre);
+    if (!std::ranges::contains(centres, centre)) centres.push_back(centre);
     if (centres.size() == kMomentsMax) break;
   }
   std::vector<std::size_t> rank(blocks_.size(), std::numeric_limits<std::size_t>::max());
   for (std::size_t n = 0; n < centres.size(); ++n) {
     for (std::size_t i = 0; i < rank.size(); ++i) rank[i] = std::min(rank[i], (i > centres[n] ? i - centres[n] : centres[n] - i) * (n + 1));
   }
-  std::iota(order.begin(), order.end(), 0);
-  std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return rank[a] < rank[b]; });
+  std::iota(order.begin(), order.end(), 0);  // NOLINT(modernize-use-ranges)
+  std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) { return rank[a] < rank[b]; });
   return order;
 }
 

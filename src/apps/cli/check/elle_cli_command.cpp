@@ -74,8 +74,7 @@ constexpr std::array kWorkloadCheckers{
 };
 
 const ElleChecker& elle_checker_named(const std::string& name) {
-  const auto found =
-      std::find_if(kElleCheckers.begin(), kElleCheckers.end(), [&](const ElleChecker& checker) { return checker.name == name; });
+  const auto found = std::ranges::find_if(kElleCheckers, [&](const ElleChecker& checker) { return checker.name == name; });
   if (found != kElleCheckers.end()) return *found;
   if (name == "comments" || name == "sequential")
     throw UsageError("--model " + name + " is not supported: it checks the tables of one specific Jepsen test");
@@ -119,7 +118,7 @@ std::string ignored_operations(const WorkloadChecker& checker, const jepsen::Che
     return !input.is(operation, "read") && !input.is(operation, checker.update);
   };
   const std::vector<jepsen::Recorded>& all = input.log.operations;
-  const auto first = std::find_if(all.begin(), all.end(), is_other);
+  const auto first = std::ranges::find_if(all, is_other);
   if (checker.update.empty() || first == all.end()) return {};
   return "--model " + std::string(checker.name) + " checks only 'read' and '" + std::string(checker.update) + "', so it ignores " +
          counted(static_cast<std::uint64_t>(std::count_if(first, all.end(), is_other)), "operation") + "; the first is on line " +
@@ -258,8 +257,7 @@ class ElleCliCommand final : public Command {
     try {
       jepsen::CheckerResult result = checker.check(events);
       const auto counts_no_read = [](const auto& field) { return field.first == "reads-count" && field.second.to_json() == "0"; };
-      const bool is_untested =
-          checker.update.empty() ? std::any_of(result.fields.begin(), result.fields.end(), counts_no_read) : events.ok_reads().empty();
+      const bool is_untested = checker.update.empty() ? std::ranges::any_of(result.fields, counts_no_read) : events.ok_reads().empty();
       if (result.answer == Answer::satisfied && is_untested && !allow_untested_) throw jepsen::Unjudgeable(kNoResult);
       return result;
     } catch (const jepsen::Unjudgeable& reason) {
@@ -317,7 +315,7 @@ class ElleCliCommand final : public Command {
 
   /// Judges further models if an anomaly may settle an unknown answer, or if --verbose has to list the anomalies.
   [[nodiscard]] Judged judge_with_anomalies(const std::string& file, History history, const ElleChecker& checker) const {
-    const bool explains = verbose_ || !directory_.empty(), may_refute = std::any_of(asked_.begin(), asked_.end(), forbids_g_single);
+    const bool explains = verbose_ || !directory_.empty(), may_refute = std::ranges::any_of(asked_, forbids_g_single);
     if (!checker.of_elle || (!verbose_ && !may_refute)) return judge_history(file, std::move(history), checker, asked_, explains);
     const auto copy = [&] { return copy_with_header(history, all_operations(history), history.header()); };
     const JudgeElleModel judge_one = [&](const ElleModel& model) { return judge_history(file, copy(), checker, {model}, true).judgement; };

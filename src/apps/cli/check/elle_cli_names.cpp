@@ -84,10 +84,10 @@ void require_ruled_out(const std::string& anomalies, std::span<const ElleModel> 
       if (name == "lost-update" && forbids_lost_updates(model)) return true;
       return row == nullptr || (model.violated_with != nullptr && implies(*model.violated_with, *row));
     };
-    if (std::any_of(models.begin(), models.end(), rules_it_out)) continue;
+    if (std::ranges::any_of(models, rules_it_out)) continue;
     const std::vector<ElleModel> all = elle_models();
     const auto weakest =
-        std::find_if(all.begin(), all.end(), [&](const ElleModel& model) { return model.violated_with == row && model.holds_with == row; });
+        std::ranges::find_if(all, [&](const ElleModel& model) { return model.violated_with == row && model.holds_with == row; });
     throw UsageError("--anomalies " + name + " is not supported, because the selected consistency models allow this anomaly; add " +
                      std::string(weakest->name) + " to --consistency-models to forbid it");
   }

@@ -19,7 +19,7 @@ namespace {
 using SearchEnd = store::Exploration::End;
 
 const Verdict* first_with_answer(const std::vector<Verdict>& verdicts, Answer answer) {
-  const auto found = std::find_if(verdicts.begin(), verdicts.end(), [&](const Verdict& verdict) { return verdict.answer == answer; });
+  const auto found = std::ranges::find_if(verdicts, [&](const Verdict& verdict) { return verdict.answer == answer; });
   return found == verdicts.end() ? nullptr : &*found;
 }
 
@@ -45,7 +45,7 @@ std::string never_answered(const store::Bounds& bounds, const store::Exploration
 }
 
 store::Ordering ordering_needed_by(const std::vector<const Model*>& models) {
-  const bool timed = std::any_of(models.begin(), models.end(), [](const Model* model) { return model->needs_times; });
+  const bool timed = std::ranges::any_of(models, [](const Model* model) { return model->needs_times; });
   return timed ? store::Ordering::real_time : store::Ordering::session;
 }
 

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <fstream>
 #include <ostream>
+#include <ranges>
 
 #include "base/text/shell_word.hpp"
 #include "checker/history/parts.hpp"
@@ -136,8 +137,7 @@ class DebugCommand final : public Command {
     const RunStep* const failing = replayed.finding ? replayed.step_of_finding() : nullptr;
     if (node_.empty()) return failing != nullptr ? failing->node : 0;
     const std::vector<std::string>& names = replayed.nodes;
-    const auto found =
-        std::find_if(names.begin(), names.end(), [this](const std::string& name) { return name == node_ || name == "n" + node_; });
+    const auto found = std::ranges::find_if(names, [this](const std::string& name) { return name == node_ || name == "n" + node_; });
     if (found == names.end()) throw UsageError("--node is " + node_ + "; expected one of " + joined(names, ", "));
     return static_cast<std::size_t>(found - names.begin());
   }
@@ -150,7 +150,7 @@ class DebugCommand final : public Command {
     const auto is_last_words = [&](const RunStep& step) {
       return &step <= failing && step.kind == Kind::log && step.node == stop_.node && step.at > failing->at - DebuggerStop::kLineTakes;
     };
-    const auto words = std::find_if(replayed.steps.rbegin(), replayed.steps.rend(), is_last_words);
+    const auto words = std::ranges::find_if(std::views::reverse(replayed.steps), is_last_words);
     if (debugs() && stop_.node == failing->node && words != replayed.steps.rend()) {
       stop_.line = words->said, stop_.at = words->at + 1;
     } else if (failing->kind == Kind::exit) {

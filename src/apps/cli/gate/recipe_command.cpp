@@ -55,7 +55,7 @@ std::vector<Recipe> shipped_recipes() {
     if (fs::exists(entry / Recipe::kFile, unknown)) all.push_back(usable(gate::read_recipe(entry)));
   }
   if (all.empty()) throw UsageError("there are no recipes in " + folder.string() + "; install Clio again");
-  std::sort(all.begin(), all.end(), [](const Recipe& one, const Recipe& other) { return one.folder < other.folder; });
+  std::ranges::sort(all, [](const Recipe& one, const Recipe& other) { return one.folder < other.folder; });
   return all;
 }
 

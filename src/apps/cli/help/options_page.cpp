@@ -35,7 +35,7 @@ std::string option_in_markdown(const OptionView& option) {
 
 std::string link_to_command(std::string name) {
   const std::string text = "[`clio " + name + "`]";
-  std::replace(name.begin(), name.end(), ' ', '-');
+  std::ranges::replace(name, ' ', '-');
   return text + "(#clio-" + name + ")";
 }
 

@@ -127,7 +127,7 @@ class OutcomesCommand final : public Command {
   [[nodiscard]] ExitStatus status_of(const OutcomeTable& table) const {
     ExitStatus status = ExitStatus::holds;
     for (const ModelOutcomes& column : table.columns) {
-      const bool none = std::all_of(column.answers.begin(), column.answers.end(), [](Answer answer) { return answer == Answer::violated; });
+      const bool none = std::ranges::all_of(column.answers, [](Answer answer) { return answer == Answer::violated; });
       if (none && !models_.empty()) status = worse(status, ExitStatus::violated);
       if (!column.why_unknown.empty()) status = worse(status, ExitStatus::undecided);
     }

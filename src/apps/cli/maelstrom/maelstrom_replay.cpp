@@ -64,7 +64,7 @@ std::string scenario_lines(const Scenario& scenario, const Test& test) {
     const std::string value = operation.value.is_null() ? "" : " " + operation.value.to_json();
     events.emplace_back(call.at, "worker " + std::to_string(operation.worker) + " sends to " + node + ": " + operation.f + value);
   }
-  std::stable_sort(events.begin(), events.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+  std::ranges::stable_sort(events, [](const auto& a, const auto& b) { return a.first < b.first; });
 
   const std::size_t shown = std::min(events.size(), kScenarioLinesMax);
   std::string text;

@@ -58,7 +58,7 @@ std::string scenario_size(const Scenario& scenario) {
 
 int status_of(const Run& run, const Analysis& analysis) {
   const auto crash = [](const Mistake& mistake) { return mistake.weight == Mistake::Weight::crash; };
-  if (std::any_of(run.mistakes.begin(), run.mistakes.end(), crash) || !run.abandoned.empty()) return kBroken;
+  if (std::ranges::any_of(run.mistakes, crash) || !run.abandoned.empty()) return kBroken;
   return analysis.validity == Validity::valid ? kValid : analysis.validity == Validity::invalid ? kInvalid : kUnknown;
 }
 

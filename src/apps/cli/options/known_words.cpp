@@ -21,7 +21,7 @@ std::string hint_for_faults(std::string_view list) {
     const std::size_t end = std::min(list.find(','), list.size());
     const std::string_view name = list.substr(0, std::min(list.find('='), end));
     const bool is_member = name.size() < end && run::faults_named(std::string(name) + "=0");  // then only its value can be wrong
-    if (!is_member && std::find(known.begin(), known.end(), name) == known.end()) return did_you_mean(name, known);
+    if (!is_member && !std::ranges::contains(known, name)) return did_you_mean(name, known);
     list.remove_prefix(std::min(end + 1, list.size()));
   }
   return {};
@@ -60,7 +60,7 @@ std::string misspelt_option(const CLI::App& command) {
   const std::vector<std::string_view> names(known.begin(), known.end());
   for (const std::string& typed : command.remaining()) {
     const std::string option = typed.substr(0, typed.find('='));
-    if (!option.starts_with("--") || std::find(known.begin(), known.end(), option) != known.end()) continue;
+    if (!option.starts_with("--") || std::ranges::contains(known, option)) continue;
     if (const std::string hint = did_you_mean(option, names); !hint.empty()) return "unknown option " + option + "; " + hint;
   }
   return {};

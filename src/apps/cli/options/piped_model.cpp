@@ -142,7 +142,7 @@ class ModelPipe {
       const std::uint32_t after = lines_and_states[i + 1], before = std::exchange(states[index(history.key(op))], after);
       in_order_[key_of_step(before, number_of_operation(call_of(history, op, number)))] = after;
     }
-    std::stable_sort(found.order.begin(), found.order.end(), [&](OpId a, OpId b) { return history.key(a) < history.key(b); });
+    std::ranges::stable_sort(found.order, [&](OpId a, OpId b) { return history.key(a) < history.key(b); });
     return found;
   }
 
@@ -207,7 +207,7 @@ class PipedServer final : public UserObject::Server {
   /// The operations that the search keeps trying.
   [[nodiscard]] std::vector<std::uint32_t> frequent() const {
     std::vector<std::uint32_t> sorted = recent_, found;
-    std::sort(sorted.begin(), sorted.end());
+    std::ranges::sort(sorted);
     for (std::size_t i = kFrequent - 1; i < sorted.size(); ++i) {
       if (sorted[i] == sorted[i + 1 - kFrequent] && (found.empty() || found.back() != sorted[i])) found.push_back(sorted[i]);
     }

@@ -46,7 +46,7 @@ std::string_view without_comments(std::string_view text, std::span<const std::pa
   if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
   while (true) {
     text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
-    const auto comment = std::find_if(comments.begin(), comments.end(), [&](const auto& one) { return text.starts_with(one.first); });
+    const auto comment = std::ranges::find_if(comments, [&](const auto& one) { return text.starts_with(one.first); });
     if (comment == comments.end()) return text;
     const std::size_t end = text.find(comment->second, comment->first.size());
     if (end == std::string_view::npos) return {};
@@ -153,8 +153,7 @@ bool is_derived(Derived kind, std::string_view path, std::string_view beginning)
 }
 
 bool holds_history(std::string_view path, std::string_view beginning) {
-  return std::none_of(kDerived.begin(), kDerived.end(),
-                      [&](Derived kind) { return kind != Derived::drawing && is_derived(kind, path, beginning); }) &&
+  return std::ranges::none_of(kDerived, [&](Derived kind) { return kind != Derived::drawing && is_derived(kind, path, beginning); }) &&
          recognise(path, beginning) != nullptr;
 }
 

@@ -32,7 +32,7 @@ std::vector<std::string> unanswered_warning(const ClientRunResult& run, const Hi
   std::vector<std::string> lines{headline};
 
   std::vector<std::pair<std::string, std::size_t>> reasons(run.reasons.begin(), run.reasons.end());
-  std::stable_sort(reasons.begin(), reasons.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
+  std::ranges::stable_sort(reasons, [](const auto& a, const auto& b) { return a.second > b.second; });
   reasons.resize(std::min(reasons.size(), kReasonsShownMax));
   std::size_t others = unanswered;
   for (const auto& [reason, count] : reasons) {

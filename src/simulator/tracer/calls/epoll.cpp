@@ -18,7 +18,7 @@ class EpollSet final : public Description {
  public:
   [[nodiscard]] unsigned events() const override {
     const auto is_ready = [](const std::weak_ptr<Entry>& entry) { return !entry.expired() && entry.lock()->events() != 0; };
-    return std::any_of(ready_.begin(), ready_.end(), is_ready) ? EPOLLIN | EPOLLRDNORM : 0U;
+    return std::ranges::any_of(ready_, is_ready) ? EPOLLIN | EPOLLRDNORM : 0U;
   }
 
   [[nodiscard]] Outcome control(int operation, int descriptor, const std::shared_ptr<Description>& file, const epoll_event& event) {
@@ -96,7 +96,7 @@ class EpollSet final : public Description {
   }
 
   [[nodiscard]] bool contains(const EpollSet& other) const {
-    return std::any_of(entries_.begin(), entries_.end(), [&](const auto& entry) {
+    return std::ranges::any_of(entries_, [&](const auto& entry) {
       const auto inner = std::dynamic_pointer_cast<EpollSet>(entry.second->file.lock());
       return inner && (inner.get() == &other || inner->contains(other));
     });

@@ -85,7 +85,7 @@ Outcome select_descriptors(Call& call, Nanos timeout, Address mask) {
     const std::size_t byte = descriptor / 8;
     const int bit = 1 << (descriptor % 8);
     const auto has_it = [&](const std::string& set) { return !set.empty() && (set[byte] & bit) != 0; };
-    if (std::none_of(asked.begin(), asked.end(), has_it)) continue;
+    if (std::ranges::none_of(asked, has_it)) continue;
     const unsigned events = scan.events_of(static_cast<int>(descriptor));
     if (events == POLLNVAL) return fail(EBADF);
     for (std::size_t set = 0; set < asked.size(); ++set) {

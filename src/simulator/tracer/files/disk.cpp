@@ -178,7 +178,7 @@ void Disk::commit_journal() {
 }
 
 std::optional<FileKey> Disk::mapped_file(ino_t number) const {
-  const auto found = std::find_if(logs_.begin(), logs_.end(), [&](const auto& entry) { return entry.first.second == number; });
+  const auto found = std::ranges::find_if(logs_, [&](const auto& entry) { return entry.first.second == number; });
   return found == logs_.end() ? std::nullopt : std::optional(found->first);
 }
 
@@ -274,8 +274,7 @@ void Disk::write_back() {
   const bool is_committed = committed_.xfs == serial_;
   if (is_committed) std::erase_if(logs_, [](const auto& entry) { return !entry.second.undo.is_needed(); });
   write_back_is_planned_ = false;
-  if (!is_committed || std::any_of(logs_.begin(), logs_.end(), [](const auto& entry) { return entry.second.undo.is_dirty(); }))
-    plan_write_back();
+  if (!is_committed || std::ranges::any_of(logs_, [](const auto& entry) { return entry.second.undo.is_dirty(); })) plan_write_back();
 }
 
 /// The journal may have been committed at any moment. Each gap between changes of names and sizes is equally likely.
@@ -287,7 +286,7 @@ Serial Disk::draw_end_of_journal(DiskFormat format) {
   std::erase_if(borders, [&](Serial serial) { return serial <= committed_[format]; });
   borders.push_back(committed_[format]);
   borders.push_back(serial_ + 1);
-  std::sort(borders.begin(), borders.end());
+  std::ranges::sort(borders);
   const std::size_t gap = random_() % (borders.size() - 1);
   return random_() % 2 == 0 ? borders[gap + 1] - 1 : borders[gap] + random_() % (borders[gap + 1] - borders[gap]);
 }

@@ -50,7 +50,7 @@ std::string Disk::corrupt(bool whole_sector) {
     const std::size_t byte = random_() % (sound.find_last_not_of('\0') + 1);
     damaged[byte] = static_cast<char>(damaged[byte] ^ 1 << random_() % 8);
     if (const bool zeros = random_() % 2 == 0; whole_sector)
-      std::generate(damaged.begin(), damaged.end(), [&] { return zeros ? '\0' : static_cast<char>(random_()); });
+      std::ranges::generate(damaged, [&] { return zeros ? '\0' : static_cast<char>(random_()); });
     file.write(offset, damaged);
     damage_.push_back({key_of(chosen->status), offset, sound, damaged});
     end_sync_of_all(UINT64_MAX);
@@ -63,7 +63,7 @@ std::string Disk::corrupt(bool whole_sector) {
 
 std::string Disk::holder_of(const Damage& damage, const std::vector<FoundFile>& files) {
   const auto length = static_cast<off_t>(damage.damaged.size());
-  const auto holder = std::find_if(files.begin(), files.end(), [&](const FoundFile& file) {
+  const auto holder = std::ranges::find_if(files, [&](const FoundFile& file) {
     return key_of(file.status) == damage.file && S_ISREG(file.status.st_mode) && file.status.st_size >= damage.offset + length &&
            RealFile(file.path).read(damage.offset, length) == damage.damaged;
   });
@@ -72,7 +72,7 @@ std::string Disk::holder_of(const Damage& damage, const std::vector<FoundFile>& 
 
 bool Disk::is_damaged() {
   const std::vector<FoundFile> files = damage_.empty() ? std::vector<FoundFile>() : files_below(folder_);
-  return std::any_of(damage_.begin(), damage_.end(), [&](const Damage& damage) { return !holder_of(damage, files).empty(); });
+  return std::ranges::any_of(damage_, [&](const Damage& damage) { return !holder_of(damage, files).empty(); });
 }
 
 void Disk::repair() {

@@ -283,7 +283,7 @@ void FileSystem::reads_back(const Call& call, const FileKey& file, const std::st
 
 std::string FileSystem::changed_outside() const {
   const auto exists = [](const auto& entry) { return ::access(entry.first.c_str(), F_OK) == 0; };
-  const auto found = std::find_if(written_outside_.begin(), written_outside_.end(), exists);
+  const auto found = std::ranges::find_if(written_outside_, exists);
   return found == written_outside_.end() ? "" : found->first;
 }
 

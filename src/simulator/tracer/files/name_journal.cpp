@@ -9,6 +9,7 @@
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
+#include <ranges>
 
 namespace clio::tracer {
 namespace {
@@ -53,10 +54,8 @@ void NameJournal::add(Entry entry) {
 }
 
 Serial NameJournal::last_change_of(const FileKey& file) const {
-  const auto touches = [&](const Entry& entry) {
-    return std::find(entry.touched.begin(), entry.touched.end(), file) != entry.touched.end();
-  };
-  const auto last = std::find_if(entries_.rbegin(), entries_.rend(), touches);
+  const auto touches = [&](const Entry& entry) { return std::ranges::contains(entry.touched, file); };
+  const auto last = std::ranges::find_if(std::views::reverse(entries_), touches);
   return last == entries_.rend() ? 0 : last->serial;
 }
 

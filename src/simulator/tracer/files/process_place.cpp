@@ -46,7 +46,7 @@ std::vector<std::string> descriptor_names(const std::string& real_folder) {
   std::error_code error;
   for (std::filesystem::directory_iterator entry(real_folder, error), end; entry != end; entry.increment(error))
     names.push_back(entry->path().filename().string());
-  std::sort(names.begin(), names.end());
+  std::ranges::sort(names);
   return names;
 }
 
@@ -76,7 +76,7 @@ Place place_in_proc(FileSystem& files, const Call& call, std::string_view path, 
     std::vector<std::string> threads = thread_names(*process);
     (void)take_name(path);
     if (path.empty()) return Place::invented_folder(std::move(threads));
-    if (std::find(threads.begin(), threads.end(), take_name(path)) == threads.end()) return Place::hidden();
+    if (!std::ranges::contains(threads, take_name(path))) return Place::hidden();
   }
   if (path.empty()) return Place::invented_folder({"cmdline", "comm", "cwd", "environ", "exe", "fd", "stat", "statm", "status", "task"});
   if (std::optional<std::string> text = process_text(files, call, *process, path))

@@ -100,7 +100,7 @@ std::vector<FoundFile> files_below(const std::string& folder) {
        entry.increment(error)) {
     if (FileStatus status{}; ::lstat(entry->path().c_str(), &status) == 0) files.push_back({entry->path().string(), status});
   }
-  std::sort(files.begin(), files.end(), [](const FoundFile& one, const FoundFile& other) { return one.path < other.path; });
+  std::ranges::sort(files, [](const FoundFile& one, const FoundFile& other) { return one.path < other.path; });
   return files;
 }
 

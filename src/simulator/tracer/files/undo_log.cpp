@@ -2,6 +2,7 @@
 #include "src/simulator/tracer/files/undo_log.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "src/simulator/tracer/files/tear.hpp"
 
@@ -73,7 +74,7 @@ void UndoLog::before_discard(const FoundFile& file, FileChange::Kind kind, ByteR
 }
 
 bool UndoLog::is_placed(off_t block) const {
-  const auto last = std::find_if(changes_.rbegin(), changes_.rend(), [&](const FileChange& change) {
+  const auto last = std::ranges::find_if(std::views::reverse(changes_), [&](const FileChange& change) {
     return change.is_write() && change.needs_journal() && start_of_block(change.bytes.begin) == block;
   });
   return last == changes_.rend() || last->sized.ext4 != kNotYet;

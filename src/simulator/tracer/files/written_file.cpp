@@ -99,7 +99,7 @@ Outcome WrittenFile::read(Call& call, const Buffers& /*into*/) {
 
 ByteRange WrittenFile::admit(Call& call, const WriteRequest& request) {
   const Buffers& from = request.from;
-  if ((flags & O_DIRECT) != 0 && (request.offset.value_or(0) % kSector != 0 || !std::all_of(from.begin(), from.end(), is_aligned)))
+  if ((flags & O_DIRECT) != 0 && (request.offset.value_or(0) % kSector != 0 || !std::ranges::all_of(from, is_aligned)))
     throw Failure{EINVAL};
   const auto length = static_cast<off_t>(size_of(from));
   if (length > 0) files_.modified(call, key, call.path_of(request.descriptor));

@@ -15,6 +15,7 @@
 #include <cstring>
 #include <deque>
 #include <filesystem>
+#include <ranges>
 
 #include "src/simulator/tracer/call.hpp"
 
@@ -179,7 +180,7 @@ bool Root::are_on_one_device(std::string_view one, std::string_view other) const
 }
 
 const Mount* Root::mount_around(std::string_view seen) const {
-  const auto found = std::find_if(mounts_.rbegin(), mounts_.rend(), [&](const Mount& one) { return is_within(seen, one.target); });
+  const auto found = std::ranges::find_if(std::views::reverse(mounts_), [&](const Mount& one) { return is_within(seen, one.target); });
   return found == mounts_.rend() ? nullptr : &*found;
 }
 

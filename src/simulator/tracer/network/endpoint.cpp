@@ -25,7 +25,7 @@ int family_of(std::string_view name) {
 
 Endpoint Endpoint::wildcard(int family) {
   Endpoint any;
-  if (family == AF_INET) std::copy(kMappedPrefix.begin(), kMappedPrefix.end(), any.ip.begin());
+  if (family == AF_INET) std::ranges::copy(kMappedPrefix, any.ip.begin());
   return any;
 }
 

@@ -67,9 +67,8 @@ Outcome control_interface(const Call& call) {
   const auto asked = call.get<ifreq>(call.argument(2));
   const std::string_view name(asked.ifr_name, strnlen(asked.ifr_name, IFNAMSIZ));
   const std::vector<Interface> interfaces = interfaces_of(call);
-  const auto found = std::find_if(interfaces.begin(), interfaces.end(), [&](const Interface& one) {
-    return request == SIOCGIFNAME ? one.index == asked.ifr_ifindex : one.name == name;
-  });
+  const auto found = std::ranges::find_if(
+      interfaces, [&](const Interface& one) { return request == SIOCGIFNAME ? one.index == asked.ifr_ifindex : one.name == name; });
   if (found == interfaces.end()) return fail(ENODEV);
   auto entry = from_raw_bytes<ifreq>(found->name);
   switch (request) {

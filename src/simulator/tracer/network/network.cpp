@@ -37,8 +37,8 @@ class SimulatedNetwork final : public Network {
   }
 
   [[nodiscard]] bool listening(std::uint16_t port) const override {
-    return std::any_of(wire_.port_spaces.begin(), wire_.port_spaces.end(),
-                       [&](const auto& entry) { return entry.second.tcp.listening(port) || entry.second.udp.listening(port); });
+    return std::ranges::any_of(wire_.port_spaces,
+                               [&](const auto& entry) { return entry.second.tcp.listening(port) || entry.second.udp.listening(port); });
   }
   [[nodiscard]] std::vector<Listener> listeners(HostId host) const override {
     std::vector<Listener> all;

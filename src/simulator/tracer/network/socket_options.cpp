@@ -87,8 +87,8 @@ constexpr KnownOption kKnownOptions[] = {
 };
 
 const KnownOption* known_option(int level, int name) {
-  const auto* found = std::find_if(std::begin(kKnownOptions), std::end(kKnownOptions),
-                                   [&](const KnownOption& option) { return option.level == level && option.name == name; });
+  const auto* found =
+      std::ranges::find_if(kKnownOptions, [&](const KnownOption& option) { return option.level == level && option.name == name; });
   return found == std::end(kKnownOptions) ? nullptr : found;
 }
 

@@ -11,7 +11,7 @@ namespace {
 /// Whether the real kernel holds a state of it that cannot be read out. That lasts only until its next turn.
 bool is_in_transit(const Process* process) {
   const auto gets_signal = [](const std::unique_ptr<Thread>& thread) { return thread->delivering.has_value(); };
-  return process->fresh || process->borrows_memory || std::any_of(process->threads.begin(), process->threads.end(), gets_signal);
+  return process->fresh || process->borrows_memory || std::ranges::any_of(process->threads, gets_signal);
 }
 
 template <class Action>
@@ -26,7 +26,7 @@ auto with_errors_of_tracees(const Action& action) try {
 bool Kernel::freeze() {
   processes_.sweep();
   const std::vector<Process*> running = processes_.running();
-  if (!why_not_frozen_.empty() || !lasting_change().empty() || std::any_of(running.begin(), running.end(), is_in_transit)) return false;
+  if (!why_not_frozen_.empty() || !lasting_change().empty() || std::ranges::any_of(running, is_in_transit)) return false;
   try {
     snapshot_ = std::make_unique<Snapshot>(*this);
   } catch (const Error& error) {

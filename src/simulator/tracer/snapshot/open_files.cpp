@@ -70,7 +70,7 @@ bool open_again(Tracee& parked, const OpenFile& file) {
 }  // namespace
 
 bool OpenFile::needs_its_path() const {
-  return std::any_of(locks.begin(), locks.end(), [](const Lock& lock) { return lock.kind != Lock::Kind::of_process; });
+  return std::ranges::any_of(locks, [](const Lock& lock) { return lock.kind != Lock::Kind::of_process; });
 }
 
 std::vector<OpenFile> open_files_of(const Process& process, const std::string& data_folder, SavedFiles& files) {
@@ -119,7 +119,7 @@ std::string shared_state_of(pid_t original, const std::vector<OpenFile>& files) 
 }
 
 bool holds_any_lock(pid_t original, const std::vector<OpenFile>& files) {
-  return std::any_of(files.begin(), files.end(), [original](const OpenFile& file) { return !present_state(original, file).locks.empty(); });
+  return std::ranges::any_of(files, [original](const OpenFile& file) { return !present_state(original, file).locks.empty(); });
 }
 
 void restore_open_files(Tracee& parked, const std::vector<OpenFile>& files) {

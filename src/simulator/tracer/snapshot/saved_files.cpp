@@ -59,7 +59,7 @@ void SavedFiles::add_unnamed(const std::string& path) {
 
 bool SavedFiles::has_inode(ino_t number) const {
   const auto has_it = [number](const auto& entry) { return entry.first.second == number; };
-  return std::any_of(contents_.begin(), contents_.end(), has_it) || std::any_of(unnamed_.begin(), unnamed_.end(), has_it);
+  return std::ranges::any_of(contents_, has_it) || std::ranges::any_of(unnamed_, has_it);
 }
 
 std::string SavedFiles::second_link(const FileStatus& file) const { return root_ + kSecondLinks + "/" + std::to_string(file.st_ino); }

@@ -32,7 +32,7 @@ SavedProcess::SavedProcess(Process& process, std::vector<OpenFile> open_files, c
     : process_(process), open_files_(std::move(open_files)) {
   const std::string who = "the " + process.program->command.name;
   const auto is_stuck = [](const OpenFile& file) { return file.needs_its_path() && file.path.empty(); };
-  if (std::any_of(open_files_.begin(), open_files_.end(), is_stuck))
+  if (std::ranges::any_of(open_files_, is_stuck))
     throw Error(who + " holds a file lock that cannot be copied, because the file is deleted or its descriptor is shared");
   if (process.descriptors.use_count() > 1) throw Error(who + " has processes that share one file descriptor table");
   read_mappings(files);

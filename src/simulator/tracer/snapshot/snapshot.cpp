@@ -31,7 +31,7 @@ Snapshot::Snapshot(Kernel& kernel) : kernel_(kernel), files_(kernel.files().data
   }
   for (OpenFile* file : of_all) {
     const auto shares = [file](const OpenFile* other) { return other != file && other->may_be(*file); };
-    if (!file->path.empty() && std::any_of(of_all.begin(), of_all.end(), shares)) file->path.clear();
+    if (!file->path.empty() && std::ranges::any_of(of_all, shares)) file->path.clear();
   }
   for (auto& [process, open_files] : all) processes_.emplace_back(*process, std::move(open_files), files_);
 }
@@ -74,7 +74,7 @@ std::optional<int> Snapshot::branch() {
   for (SavedProcess& process : processes_) process.reap_copy();
   while (waitpid(-1, nullptr, __WALL | WNOHANG) > 0) {  // the branch's orphans
   }
-  if (std::any_of(processes_.begin(), processes_.end(), std::mem_fn(&SavedProcess::holds_a_lock)))
+  if (std::ranges::any_of(processes_, std::mem_fn(&SavedProcess::holds_a_lock)))
     throw Error("a program locked a file through a descriptor that it shares with the snapshot");
   return status;
 }

@@ -18,7 +18,7 @@ std::vector<ElleModel> elle_models_listed(const std::string& list) {
   const std::vector<ElleModel> all = elle_models();
   std::vector<ElleModel> models;
   for (const std::string& name : split_at_commas(list)) {
-    const auto found = std::find_if(all.begin(), all.end(), [&](const ElleModel& model) { return model.name == name; });
+    const auto found = std::ranges::find_if(all, [&](const ElleModel& model) { return model.name == name; });
     if (found == all.end()) return {};
     models.push_back(*found);
   }
@@ -34,8 +34,8 @@ bool asks_as_much(const ElleModel& now, const ElleModel& before) {
 
 bool asks_fewer_models(const std::string& before, const std::string& now) {
   const std::vector<ElleModel> were = elle_models_listed(before), are = elle_models_listed(now);
-  return !are.empty() && std::any_of(were.begin(), were.end(), [&](const ElleModel& was) {
-    return std::none_of(are.begin(), are.end(), [&](const ElleModel& is) { return asks_as_much(is, was); });
+  return !are.empty() && std::ranges::any_of(were, [&](const ElleModel& was) {
+    return std::ranges::none_of(are, [&](const ElleModel& is) { return asks_as_much(is, was); });
   });
 }
 

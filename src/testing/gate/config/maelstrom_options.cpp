@@ -48,9 +48,8 @@ std::vector<std::string> option_names(const std::string& text) {
 
 void refuse_what_the_gate_sets(const MaelstromOptions& options) {
   const std::vector<std::string> words = words_between_spaces(options.text);
-  const auto command = std::adjacent_find(words.begin(), words.end(), [](const std::string& program, const std::string& next) {
-    return program.ends_with("maelstrom") && next == "test";
-  });
+  const auto command = std::ranges::adjacent_find(
+      words, [](const std::string& program, const std::string& next) { return program.ends_with("maelstrom") && next == "test"; });
   if (!words.empty() && (words.front() == "test" || (!words.front().starts_with('-') && command != words.end())))
     throw WrongMember{options.where + " begins with a command; expected only the options that follow \"maelstrom test\""};
   for (const auto& [option, instead] : kOptionsOfTheGate) {
@@ -64,7 +63,7 @@ void refuse_what_the_gate_sets(const MaelstromOptions& options) {
 
 bool MaelstromOptions::has(std::string_view option) const {
   const std::vector<std::string> names = option_names(text);
-  return std::find(names.begin(), names.end(), option) != names.end();
+  return std::ranges::contains(names, option);
 }
 
 std::optional<std::string> MaelstromOptions::value(std::string_view option) const {
@@ -107,7 +106,7 @@ std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const s
 
 std::string options_of_case(const MaelstromOptions& subject, const MaelstromOptions& workload, const std::string& nemesis) {
   const std::vector<std::string> shared = words_between_spaces(workload.text);
-  if (std::find(shared.begin(), shared.end(), "--") != shared.end())
+  if (std::ranges::contains(shared, "--"))
     throw WrongMember{workload.where + " has arguments for the node program (after \"--\"); move them to " + subject.where};
   refuse_what_the_gate_sets(subject);
   refuse_what_the_gate_sets(workload);

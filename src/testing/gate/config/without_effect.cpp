@@ -89,7 +89,7 @@ void note_parts_without_effect(const nlohmann::ordered_json& configuration, Conf
   if (none_repeats && Members(configuration, "").ratio("run_twice", 0) > 0)
     report_untested("run_twice", "only simulated runs are repeated");
   if (none_repeats && member_in(limits, "shrink")) report("limits.shrink", "only simulated runs are shrunk");
-  if (std::all_of(cases.begin(), cases.end(), simulated) && member_in(limits, "run"))
+  if (std::ranges::all_of(cases, simulated) && member_in(limits, "run"))
     report("limits.run", "it does not limit simulated runs of the included store");
 }
 

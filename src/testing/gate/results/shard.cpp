@@ -312,7 +312,7 @@ Result<std::vector<ShardFile>, std::string> shards_below(const std::vector<std::
       return Unexpected("shard " + text_of(shards.front().shard()) + " in " + shards.front().folder().string() + " and shard " +
                         text_of(shard.shard()) + " in " + shard.folder().string() + " were run with different " + difference);
   }
-  std::sort(shards.begin(), shards.end(), [](const ShardFile& a, const ShardFile& b) { return a.shard().number < b.shard().number; });
+  std::ranges::sort(shards, [](const ShardFile& a, const ShardFile& b) { return a.shard().number < b.shard().number; });
   std::vector<std::pair<Shard, std::string>> places;
   for (const ShardFile& shard : shards) places.emplace_back(shard.shard(), shard.folder().string());
   if (std::string gap = gap_in(std::move(places)); !gap.empty()) return Unexpected(std::move(gap));

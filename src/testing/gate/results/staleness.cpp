@@ -99,7 +99,7 @@ nlohmann::ordered_json least_bound_json(const LeastBound& least) {
 LeastBound read_least_bound(const nlohmann::ordered_json& json, const std::string& where) {
   Members members(json, where);
   const std::string kind = members.text("kind");
-  const auto* const named = std::find(kKindsOfBound.begin(), kKindsOfBound.end(), kind);
+  const auto* const named = std::ranges::find(kKindsOfBound, kind);
   if (named == kKindsOfBound.end()) expected(members.path("kind"), kind, "exact, at-least or none");
   LeastBound least{.kind = static_cast<LeastBound::Kind>(named - kKindsOfBound.begin()),
                    .seed = static_cast<std::uint64_t>(members.number("seed", 0, std::numeric_limits<std::int64_t>::max())),

@@ -46,7 +46,7 @@ std::string commonest_error_text(const Evidence& evidence, const std::string& fu
     auto& [count, first] = by_code[kind];
     if (count++ == 0) first = kind + words;
   }
-  const auto most = std::max_element(by_code.begin(), by_code.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+  const auto most = std::ranges::max_element(by_code, [](const auto& a, const auto& b) { return a.second < b.second; });
   return " " + std::to_string(most->second.first) + " of them ended with " + most->second.second + ".";
 }
 

@@ -6,6 +6,7 @@
 
 #include "adapters/formats/jepsen/dialect.hpp"
 #include "adapters/formats/jepsen/values.hpp"
+#include "checker/support/sort_and_unique.hpp"
 #include "src/analysis/judgement/violations.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/maelstrom/analysis/results_text.hpp"
@@ -31,8 +32,7 @@ std::size_t Evidence::node_of(std::int64_t process) const {
 
 bool Evidence::suffered(Fault::Kind nemesis) const {
   const auto is_it = [&](const Fault& fault) { return fault.kind == nemesis; };
-  return std::any_of(run_.faults.begin(), run_.faults.end(), is_it) ||
-         std::find(test_.nemeses.begin(), test_.nemeses.end(), nemesis) != test_.nemeses.end();
+  return std::ranges::any_of(run_.faults, is_it) || std::ranges::contains(test_.nemeses, nemesis);
 }
 
 std::string Evidence::shown(const jepsen::Span& span) const { return span.absent() ? "nil" : jepsen::shown(span.of(events_.text), 100); }
@@ -60,8 +60,7 @@ Finding Evidence::finding(std::string kind, std::string text, const Operations& 
     const Time nanoseconds = operation->outcome == Outcome::open ? operation->call : operation->response;
     found.at = std::max(found.at.value_or(0), static_cast<Micros>(nanoseconds / 1000));
   }
-  std::sort(found.operations.begin(), found.operations.end());
-  found.operations.erase(std::unique(found.operations.begin(), found.operations.end()), found.operations.end());
+  sort_and_unique(found.operations);
   return found;
 }
 
@@ -95,8 +94,7 @@ Operations Evidence::recorded(const History& history, std::span<const OpId> oper
   const std::vector<Recorded>& all = events_.log.operations;
   Operations found;
   for (const OpId op : operations) {
-    const auto at =
-        std::lower_bound(all.begin(), all.end(), history.line(op), [](const Recorded& a, std::uint32_t line) { return a.line < line; });
+    const auto at = std::ranges::lower_bound(all, history.line(op), {}, &Recorded::line);
     if (at != all.end() && at->line == history.line(op)) found.push_back(&*at);
   }
   return found;
@@ -133,7 +131,7 @@ void WorkloadResults::take(Judgement made, std::optional<Finding> finding) {
 }
 
 bool WorkloadResults::invalid() const {
-  return std::any_of(findings.begin(), findings.end(), [](const Finding& finding) { return finding.validity == Validity::invalid; });
+  return std::ranges::any_of(findings, [](const Finding& finding) { return finding.validity == Validity::invalid; });
 }
 
 void WorkloadResults::claim_nothing_of_maelstrom() {
@@ -141,8 +139,7 @@ void WorkloadResults::claim_nothing_of_maelstrom() {
 }
 
 const Verdict* verdict_of(const Judgement& judgement, const Model& model) {
-  const auto found =
-      std::find_if(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& verdict) { return *verdict.model == model; });
+  const auto found = std::ranges::find_if(judgement.verdicts, [&](const Verdict& verdict) { return *verdict.model == model; });
   return found == judgement.verdicts.end() ? nullptr : &*found;
 }
 

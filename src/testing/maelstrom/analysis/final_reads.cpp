@@ -159,7 +159,7 @@ std::string latencies_member(std::string_view name, const SetElementList& elemen
 
 std::string worst_stale_edn(const Evidence& evidence, SetElementList stale) {
   constexpr std::size_t kWorstMax = 8;
-  std::stable_sort(stale.begin(), stale.end(), [](const SetElement* a, const SetElement* b) { return a->latency_ms < b->latency_ms; });
+  std::ranges::stable_sort(stale, [](const SetElement* a, const SetElement* b) { return a->latency_ms < b->latency_ms; });
   std::vector<std::string> worst;
   for (auto at = stale.rbegin(); at != stale.rend() && worst.size() < kWorstMax; ++at) {
     const SetElement& element = **at;
@@ -211,7 +211,7 @@ SumRanges acceptable_sums(const Evidence& evidence) {
     }
     SumRanges both = sums;
     for (const auto& [low, high] : sums) both.emplace_back(low + *delta, high + *delta);
-    std::sort(both.begin(), both.end());
+    std::ranges::sort(both);
     sums.clear();
     for (const auto& range : both) {
       if (sums.empty() || range.first > sums.back().second + 1) sums.push_back(range);
@@ -244,7 +244,7 @@ WorkloadResults judge_set(const Evidence& evidence) {
   if (none_stable && results.findings.empty())
     results.findings.push_back(Evidence::doubt("nothing-tested", "No element was added and then read, so the run tested nothing."));
   const auto is_added = [](const SetElement& element) { return element.add != nullptr; };
-  if (std::any_of(elements.begin(), elements.end(), is_added))  // else nothing tells the reader that this is a set
+  if (std::ranges::any_of(elements, is_added))  // else nothing tells the reader that this is a set
     judge_eventual(evidence, {}, "Maelstrom checks only that no element is lost.", results);
   if (none_stable || !elements_that_are(elements, SetElement::Fate::lost).empty()) results.claim_nothing_of_maelstrom();
   if (evidence.in_full()) add_set_figures(evidence, elements, results);
@@ -262,7 +262,7 @@ WorkloadResults judge_counter(const Evidence& evidence) {
     values.push_back(evidence.edn(read->answered));
     if (differing == nullptr && values.back() != values.front()) differing = read;
     const auto holds_it = [&](const auto& range) { return range.first <= *value.as_int() && *value.as_int() <= range.second; };
-    if (value.as_int() != nullptr && std::any_of(sums.begin(), sums.end(), holds_it)) continue;
+    if (value.as_int() != nullptr && std::ranges::any_of(sums, holds_it)) continue;
     if (errors.empty()) {
       const std::string text = "The " + final_read_text(evidence, *read) + " returned " + evidence.shown(read->answered) + ", but " +
                                expected_sum_text(sums) + ".";

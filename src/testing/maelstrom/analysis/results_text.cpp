@@ -74,8 +74,7 @@ void lay_out(const EdnForm& form, bool flat, std::string& out) {
   out += form.open;
   if (form.close == 0) return;
   const std::size_t indent = column();
-  const bool filled =
-      !form.is_map() && std::all_of(form.items.begin(), form.items.end(), [](const EdnForm& item) { return item.close == 0; });
+  const bool filled = !form.is_map() && std::ranges::all_of(form.items, [](const EdnForm& item) { return item.close == 0; });
   for (std::size_t i = 0; i < form.items.size(); ++i) {
     const bool is_value = form.is_map() && i % 2 == 1;
     if (i > 0 && form.is_map() && !is_value) out += ',';

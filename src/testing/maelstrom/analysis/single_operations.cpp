@@ -117,7 +117,7 @@ WorkloadResults judge_echo(const Evidence& evidence) {
   const std::vector<std::pair<Time, Time>> outages = outages_of(evidence);
   const auto timed_out_in_outage = [&](const Recorded& echo) {
     const auto overlaps = [&](const auto& outage) { return outage.first <= echo.response && echo.call <= outage.second; };
-    return echo.response - echo.call >= clients::kReplyTimeout * 1000 && std::any_of(outages.begin(), outages.end(), overlaps);
+    return echo.response - echo.call >= clients::kReplyTimeout * 1000 && std::ranges::any_of(outages, overlaps);
   };
   Operations wrong, unanswered;
   std::vector<std::string> errors;
@@ -183,9 +183,9 @@ WorkloadResults judge_unique_ids(const Evidence& evidence) {
 
   results.after_valid = member("attempted-count", evidence.operations().size()) + member("acknowledged-count", acknowledged) +
                         member("duplicated-count", repeated.size());
-  std::stable_sort(repeated.begin(), repeated.end(), [](const auto* a, const auto* b) { return a->second.count < b->second.count; });
+  std::ranges::stable_sort(repeated, [](const auto* a, const auto* b) { return a->second.count < b->second.count; });
   repeated.erase(repeated.begin(), repeated.end() - static_cast<std::ptrdiff_t>(std::min(repeated.size(), kDuplicatesMax)));
-  std::sort(repeated.begin(), repeated.end(), [](const auto* a, const auto* b) { return a->first < b->first; });
+  std::ranges::sort(repeated, [](const auto* a, const auto* b) { return a->first < b->first; });
   const auto id_edn = [&](const Given& given) { return evidence.edn(given.first->answered); };
   std::string duplicated;
   for (const auto* id : repeated) duplicated.append(id_edn(id->second)).append(" ").append(std::to_string(id->second.count)).append(" ");

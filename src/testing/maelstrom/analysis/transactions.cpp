@@ -48,7 +48,7 @@ bool repeats_request(const Value& request, const Value& reply) {
                                  std::equal(a->begin(), a->end() - 1, b->begin()));
   };
   const Value::Array *asked = request.as_array(), *answered = reply.as_array();
-  return asked != nullptr && answered != nullptr && std::equal(asked->begin(), asked->end(), answered->begin(), answered->end(), same_step);
+  return asked != nullptr && answered != nullptr && std::ranges::equal(*asked, *answered, same_step);
 }
 
 std::optional<Finding> changed_reply(const Evidence& evidence) {
@@ -234,12 +234,11 @@ std::optional<Counterexample> register_write_cycle(const Evidence& evidence, con
 bool add_write_cycle(const Evidence& evidence, Judgement& judgement) {
   if (!judgement.judged() || judgement.history().object() != Object::register_) return false;
   const auto is_weak = [](const Verdict& verdict) { return *verdict.model == kReadUncommitted || *verdict.model == kAdyaReadCommitted; };
-  const auto weak = std::find_if(judgement.verdicts.begin(), judgement.verdicts.end(), is_weak);
+  const auto weak = std::ranges::find_if(judgement.verdicts, is_weak);
   const auto settles = [](const Verdict& verdict) {
     return verdict.answer == Answer::satisfied && implies(*verdict.model, kAdyaSnapshotIsolation);
   };
-  if (weak == judgement.verdicts.end() || weak->answer != Answer::satisfied ||
-      std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), settles))
+  if (weak == judgement.verdicts.end() || weak->answer != Answer::satisfied || std::ranges::any_of(judgement.verdicts, settles))
     return false;
   std::optional<Counterexample> cycle = register_write_cycle(evidence, judgement.history());
   if (!cycle) return false;
@@ -329,7 +328,7 @@ std::optional<std::string> models_refusal(const std::vector<std::string>& names,
   for (const Model* model : claimable_models()) of_registers.push_back(model->id);
   if (workload == Workload::lin_kv) known.insert(known.end(), of_registers.begin(), of_registers.end());
   for (const std::string& name : names) {
-    if (std::find(known.begin(), known.end(), name) != known.end()) continue;
+    if (std::ranges::contains(known, name)) continue;
     const std::string refused = "--consistency-models \"" + name + "\" is not supported; ";
     if (std::ranges::count(of_registers, name) > 0) return refused + "only the lin-kv workload accepts it";
     if (const std::string hint = did_you_mean(name, known); !hint.empty()) return refused + hint;

@@ -19,6 +19,8 @@
 #include <unordered_map>
 #include <utility>
 
+#include "checker/support/sort_and_unique.hpp"
+
 namespace clio::maelstrom::judging {
 namespace {
 
@@ -85,8 +87,7 @@ Counterexample write_cycle_of(const History& history, const std::vector<Overwrit
     found.operations.insert(found.operations.end(), {step.earlier, step.later, step.read});
   }
   found.explanation += "So these transactions overwrite each other's writes in a cycle.";
-  std::sort(found.operations.begin(), found.operations.end());
-  found.operations.erase(std::unique(found.operations.begin(), found.operations.end()), found.operations.end());
+  sort_and_unique(found.operations);
   found.shown = found.operations;
   found.blamed = cycle.back().later;
   found.degraded = "not validated: the order of the writes is inferred from the reads";
@@ -132,7 +133,7 @@ class NodeCopies {
   }
 
   [[nodiscard]] std::size_t node(OpId op) const { return node_of_[index(history_.process(op))]; }
-  [[nodiscard]] bool steady(std::size_t node) const { return !std::binary_search(unsteady_.begin(), unsteady_.end(), node); }
+  [[nodiscard]] bool steady(std::size_t node) const { return !std::ranges::binary_search(unsteady_, node); }
   /// Whether the node of `read` had held `version` before the read began.
   [[nodiscard]] bool held_before(OpId version, OpId read) const {
     const auto found = stays_.find({node(read), history_.key(version), version});
@@ -160,7 +161,7 @@ class NodeCopies {
 
   /// Whether each of two versions was the newest after the other had arrived.
   static bool goes_back(std::vector<Stay>& stays) {
-    std::sort(stays.begin(), stays.end(), [](const Stay& a, const Stay& b) { return a.since < b.since; });
+    std::ranges::sort(stays, [](const Stay& a, const Stay& b) { return a.since < b.since; });
     std::vector<Time> latest{0};  // the greatest `until` of the first i
     for (auto stay = stays.begin(); stay != stays.end(); ++stay) {
       const auto before = std::partition_point(stays.begin(), stay, [&](const Stay& other) { return other.since < stay->until; });

@@ -151,7 +151,7 @@ class KafkaOperations final : public Operations {
     const Value::Array* const items = planned.value.as_array();
     if (planned.f == "crash") return planned.value.is_null();
     if (planned.f == "poll") return planned.value == only_step({"poll"});
-    if (planned.f == "assign") return items != nullptr && std::all_of(items->begin(), items->end(), is_key);
+    if (planned.f == "assign") return items != nullptr && std::ranges::all_of(*items, is_key);
     const Value::Array* const step = items != nullptr && items->size() == 1 ? tuple_of(items->front(), 3) : nullptr;
     return planned.f == "send" && step != nullptr && step->front() == "send" && is_key((*step)[1]) && step->back().as_int() != nullptr &&
            planned_.emplace(*(*step)[1].as_string(), *step->back().as_int()).second;

@@ -164,7 +164,7 @@ class TransactionOperations final : public SingleRequests {
   std::optional<std::string> objection(const Invocation& planned) override {
     const Value::Array* const steps = planned.value.as_array();
     const auto fits = [this](const Value& step) { return is_new_step(step); };
-    if (planned.f == "txn" && steps != nullptr && !steps->empty() && std::all_of(steps->begin(), steps->end(), fits)) return std::nullopt;
+    if (planned.f == "txn" && steps != nullptr && !steps->empty() && std::ranges::all_of(*steps, fits)) return std::nullopt;
     return R"(txn with a list of steps ["r", key, null] and [)" + string_literal(write()) +
            ", key, value] of integers, where no key gets the same value twice";
   }

@@ -73,7 +73,7 @@ std::optional<double> real_option(const Words& words, const std::string& name, d
 
 template <class Enum>
 Enum enumerator_named(const std::string& name, const std::string& word, std::span<const std::string_view> names) {
-  const auto found = std::find(names.begin(), names.end(), word);
+  const auto found = std::ranges::find(names, word);
   if (found == names.end()) refuse_value(name, word, expected_word(word, {names.begin(), names.end()}));
   return static_cast<Enum>(found - names.begin());
 }
@@ -103,7 +103,7 @@ void check_node_name(const std::string& name) {
   const auto refuse = [&](const std::string& why) { throw UsageError("a node cannot be called \"" + name + "\": " + why); };
   const auto alphanumeric = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); };
   const auto allowed = [&](char c) { return alphanumeric(c) || c == '.' || c == '-' || c == '_'; };
-  if (name.empty() || name.size() > kNodeNameMax || !alphanumeric(name.front()) || !std::all_of(name.begin(), name.end(), allowed)) {
+  if (name.empty() || name.size() > kNodeNameMax || !alphanumeric(name.front()) || !std::ranges::all_of(name, allowed)) {
     refuse("expected at most " + std::to_string(kNodeNameMax) + " letters, digits, '.', '-' and '_', with a letter or digit first");
   }
   if (std::count(std::begin(kServiceNames), std::end(kServiceNames), name) > 0)
@@ -118,7 +118,7 @@ std::vector<std::string> nodes_of(const Words& words) {
   const auto add = [&](const std::vector<std::string>& more) { nodes.insert(nodes.end(), more.begin(), more.end()); };
   if (const std::optional<std::string> file = words.value("--nodes-file")) {
     std::string lines = usable(configuration_text(*file), "--nodes-file: ");
-    std::replace(lines.begin(), lines.end(), '\n', ',');
+    std::ranges::replace(lines, '\n', ',');
     add(list_items(lines));
   }
   const std::optional<std::uint64_t> count = whole_option(words, "--node-count", 1, kNodeCountMax);
@@ -211,7 +211,7 @@ std::vector<std::string> warnings_about(const Words& words, const Test& test) {
   std::vector<std::string> warnings = words.warnings();
   const auto is_number = [](const std::string& name) { return number_in<std::uint64_t>(name).has_value(); };
   if (std::count_if(test.nodes.begin(), test.nodes.end(), is_number) == 1) {
-    const std::string& name = *std::find_if(test.nodes.begin(), test.nodes.end(), is_number);
+    const std::string& name = *std::ranges::find_if(test.nodes, is_number);
     warnings.push_back("A node is called \"" + name + "\", because --nodes and -n take names, not a count. Did you mean --node-count " +
                        name + "?");
   }

@@ -139,7 +139,7 @@ std::optional<std::string> check_for_typo(const std::string& word, const std::ve
   const auto is_fault = [](const std::string& item) { return nemesis_named(item).has_value(); };
   std::vector<std::string> items = split_at_commas(word);
   std::erase(items, "");
-  if (items.empty() || !std::all_of(items.begin(), items.end(), is_fault)) return std::nullopt;
+  if (items.empty() || !std::ranges::all_of(items, is_fault)) return std::nullopt;
   return "The argument " + word +
          " looks like part of --nemesis, but is passed to the nodes. Separate faults with commas and no spaces: --nemesis partition,kill." +
          silence;
@@ -163,7 +163,7 @@ Words::Words(Subcommand subcommand, std::span<const std::string> words) {
     }
     const bool is_long = word->starts_with("--");
     const std::string name = word->substr(0, is_long ? word->find('=') : 2);
-    const auto row = std::find_if(rows.begin(), rows.end(), [&](const OptionRow& one) { return one.name == name || one.letter == name; });
+    const auto row = std::ranges::find_if(rows, [&](const OptionRow& one) { return one.name == name || one.letter == name; });
     if (row == rows.end()) throw UsageError(option_refusal(name, subcommand, rows));
     const bool has_value = word->size() > name.size();
     if (row->type.empty()) {
