@@ -22,7 +22,7 @@ clio_tiered_library(clio_checker SOURCES ${clio_checker_sources}
   # What finds words for a violation that has been found, and what works on few operations.
   ONCE "explain/(objects/)?[a-z_]+_(story|teller)" "asynchronous/(counterexamples|stories)" "(models|textbook)/[a-z_]+" validate/schedules
        "explain/(cause|explain|headline|sentence|story)" "minimise/(ambiguous_cas|complete_picture|explaining_time)" "(diagnose|wording)/[a-z_]+"
-       checker/check dispatch/decide_models "schedule/(applicability|decisions|inference|read_models)" "assumptions/(assumptions|future_reads|unsure_cas)" history/duration support/assert support/nearest)
+       checker/check dispatch/decide_models "schedule/(applicability|decisions|inference|read_models)" "assumptions/(assumptions|future_reads|unsure_cas)" history/duration "support/(assert|hex|nearest)" budget/time_limit_reason)
 target_sources(clio_checker PRIVATE $<TARGET_OBJECTS:clio_platform>)
 add_library(clio::checker ALIAS clio_checker)
 set_target_properties(clio_checker PROPERTIES EXPORT_NAME checker)

@@ -1,10 +1,10 @@
 #pragma once
 
-#include <format>
 #include <string>
 #include <string_view>
 
 #include "checker/support/hash_bytes.hpp"
+#include "checker/support/hex.hpp"
 
 namespace clio {
 
@@ -16,7 +16,7 @@ class RunningDigest {
 
   void add(std::string_view bytes) { XXH3_64bits_update(&state_, bytes.data(), bytes.size()); }
   /// Returns the digest of the bytes so far, as 16 hexadecimal digits. More bytes may be added afterwards.
-  [[nodiscard]] std::string text() const { return std::format("{:016x}", XXH3_64bits_digest(&state_)); }
+  [[nodiscard]] std::string text() const { return hash_digits(XXH3_64bits_digest(&state_)); }
 
  private:
   XXH3_state_t state_{};

@@ -8,12 +8,12 @@
 #include <csignal>
 #include <cstdio>
 #include <filesystem>
-#include <format>
 #include <fstream>
 #include <sstream>
 #include <string>
 #include <system_error>
 
+#include "checker/support/hex.hpp"
 #include "src/simulator/tracer/stop_targets.hpp"
 
 namespace clio {
@@ -82,7 +82,7 @@ std::chrono::milliseconds cpu_time_of_descendants(pid_t process) {
 }
 
 std::uint64_t connection_between(std::uint16_t from, std::uint16_t to) {
-  const std::string here = std::format(":{:04X} ", from), there = std::format(":{:04X} ", to);
+  const std::string here = ":" + hex_digits(from, 4) + " ", there = ":" + hex_digits(to, 4) + " ";
   for (const char* table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
     std::ifstream file(table);
     std::string line;
