@@ -25,12 +25,15 @@ from pathlib import Path
 
 TIDY = "clang-tidy-22"  # older ones also search the system's headers, which takes over twice as long
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clio", "tidy")
+OLDER = "scripts/older-sources.txt"
+OLDER_HEADERS = "/(" + "|".join(line for line in Path(OLDER).read_text().splitlines() if line.endswith(".hpp")) + ")$"
 Flags = tuple[str, ...]
 
 
 def tidy(source: str, *options: str) -> str:
     """The findings; empty if the source passes."""
-    done = subprocess.run([TIDY, "--quiet", "--warnings-as-errors=*", source, *options], capture_output=True, text=True, check=False)
+    command = [TIDY, "--quiet", "--warnings-as-errors=*", f"--exclude-header-filter={OLDER_HEADERS}", source, *options]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
     return "" if done.returncode == 0 else f"{done.stdout}{done.stderr}clang-tidy fails on {source}\n"
 
 
@@ -44,7 +47,7 @@ def record_of(together: str, flags: Flags, checks: str) -> Path | None:
     rule = subprocess.run(["clang++-22", *flags, "-D__clang_analyzer__", "-M", together], capture_output=True, text=True, check=False)
     if rule.returncode != 0:
         return None
-    inputs = [*shlex.split(rule.stdout.replace("\\\n", " "))[2:], ".clang-tidy", os.path.abspath(__file__)]
+    inputs = [*shlex.split(rule.stdout.replace("\\\n", " "))[2:], ".clang-tidy", OLDER, os.path.abspath(__file__)]
     version = subprocess.check_output([TIDY, "--version"], text=True).split("Host CPU")[0]
     key = "\n".join([version, checks, *flags, *(f"{file} {digest(file)}" for file in inputs)])
     return CACHE / hashlib.sha256(key.replace(os.getcwd(), "").encode()).hexdigest()
