@@ -10,6 +10,7 @@
 #include <map>
 #include <utility>
 
+#include "adapters/names/hints.hpp"
 #include "base/text/digits.hpp"
 
 namespace clio::table {
@@ -78,8 +79,8 @@ void JoinedRows::add(Source& source, const names::Names& names) {
 }
 
 bool JoinedRows::Layout::may_share_writer(const Layout& other, const names::Names& known) const {
-  const std::array fields{Field::process,  Field::op,   Field::key,      Field::value, Field::result,
-                          Field::expected, Field::call, Field::response, Field::time,  Field::duration};
+  const std::array fields{Field::process, Field::op,       Field::key,  Field::value,    Field::result, Field::expected,
+                          Field::call,    Field::response, Field::time, Field::duration, Field::success};
   const auto differs = [&](Field field) { return names_differ(field, names, other.names, known); };
   return has_header_row == other.has_header_row && has_requests == other.has_requests && std::ranges::none_of(fields, differs);
 }
@@ -93,6 +94,7 @@ std::optional<Cell> JoinedRows::Layout::cell_of_other_files(std::size_t column, 
     if (!is_blank({Cell::Type::bare, word})) said.insert(names::plain_word(word));
   }
   const bool may_be_flag = !field || is_one_of(field, {Field::success, Field::result});
+  if (!field && names::presence_flag(names[column]) == false) return std::nullopt;  // without "not_found", a read has found its value
   if (may_be_flag && said == std::set<std::string>{"true"}) return Cell{Cell::Type::bare, ""};
   const bool is_explicit_flag = may_be_flag && said.contains("false");
   const bool is_structure =

@@ -385,6 +385,8 @@ std::string TableReader::read_success(Operation& row) {
     const bool ok_is_yes = (row.kind == Kind::cas && (given(Field::status) || !said_.empty())) || options_.columns.contains("no") ||
                            options_.columns.contains(operation_ + ".no");
     if (ok_is_yes && !columns_.has(Field::success)) return {};
+    const auto explains_flag = [&](const WordRule* rule) { return rule->column == columns_.of(Field::success); };
+    if (row.kind == Kind::cas && std::ranges::any_of(said_, explains_flag)) return {};
     if (columns_.has(Field::success)) return ask_about_blank_flag(row.kind, columns_.of(Field::success));
     return "found no success flag for " + std::string(name_of(row.kind)) +
            "; expected true or false. If a column contains the flag, map success=COLUMN. If a particular value means false, map no=WORD";

@@ -171,9 +171,10 @@ std::string TableReader::look_for_blank_flag(Kind kind) const {
 
 std::string TableReader::ask_about_blank_flag(Kind kind, std::size_t column) const {
   const std::string operation(name_in_rules(kind)), blank = columns_[column].name + ":";
-  std::vector<Reading> readings{{"the outcome is unknown, as after a timeout", {{operation + ".unknown", blank}}},
-                                {"it means false", {{operation + ".no", blank}}}};
-  if ((bit_of_kind(kind) & kYesOrNoKinds) == 0) readings.push_back({"it can be ignored", {{operation + ".ok", blank}}});
+  std::vector<Reading> readings{
+      {"the outcome is unknown, as after a timeout", {{operation + ".unknown", blank}}},
+      {(bit_of_kind(kind) & kReadingKinds) != 0 ? "the read found nothing" : "it means false", {{operation + ".no", blank}}}};
+  if (kind != Kind::contains) readings.push_back({kind == Kind::cas ? "it means true" : "it can be ignored", {{operation + ".ok", blank}}});
   return "found an empty flag for " + operation + " in the column " + shown(columns_[column].name) + "; expected true or false." +
          offer(options_, readings);
 }

@@ -86,11 +86,11 @@ TEST(Assumptions, OneClientOfEtcdIsNotAccused) {
 
 TEST(Assumptions, AnEmptyFlagIsNotFalse) {
   const std::string names = "client,op,key,expected,value,success,start,end\na,put,x,,1,,0,1\na,cas,x,1,2,True,2,3\n";
-  EXPECT_EQ(verdicts_of_readings(names + "b,cas,x,2,3,,4,5\na,get,x,,3,,6,7\n"), "asks: satisfied violated");
+  EXPECT_EQ(verdicts_of_readings(names + "b,cas,x,2,3,,4,5\na,get,x,,3,,6,7\n"), "asks: satisfied violated satisfied");
   EXPECT_EQ(verdicts_of_readings(names + "b,cas,x,2,3,,4,\na,get,x,,3,,6,7\n"), "satisfied") << "it never returned";
   EXPECT_EQ(verdicts_of_readings(R"({"client":0,"op":"cas","key":"x","expected":null,"value":1,"success":null,"start":0,"end":1}
 {"client":1,"op":"cas","key":"x","expected":1,"value":2,"success":true,"start":2,"end":3})"),
-            "asks: satisfied violated");
+            "asks: satisfied violated satisfied");
   EXPECT_EQ(verdicts_of_readings("client,op,key,value,found,start,end\na,put,x,0,,0,1\na,get,x,0,True,2,3\nb,get,x,0,,4,5\n"),
             "asks: satisfied violated satisfied");
   const std::string found = "client,op,key,value,found,start,end\na,put,x,u,,0,1\na,get,x,u,True,2,3\n";

@@ -81,7 +81,7 @@ std::optional<TimeScale> time_scale_of(const History& history, std::string_view 
     const std::size_t first = history.line(op);
     if (first == 0 || first >= lines.size()) return "";
     std::size_t last = first;
-    const bool is_open = std::ranges::count(lines[first], '{') > std::ranges::count(lines[first], '}');
+    const bool is_open = lines[first].rfind('{') + 1 > lines[first].rfind('}') + 1;  // npos + 1 is 0
     while (is_open && last + 1 < lines.size() && !begins_operation[last + 1]) ++last;
     return {lines[first].begin(), lines[last].end()};
   };

@@ -4,6 +4,7 @@
 
 #include <format>
 #include <nlohmann/json.hpp>
+#include <regex>
 #include <string>
 #include <vector>
 
@@ -80,6 +81,8 @@ TEST_F(JoinedLogs, FollowTheRulesOfTheirConcatenation) {
        "cas.no=swapped:"},
       {{R"("cas","expected":null,"value":8,"swapped":true)"}, {R"("cas","expected":null,"value":9,"result":true)"}, 1},
       {{R"("cas","expected":null,"value":8,"swapped":true)"}, {R"("cas","expected":8,"value":9,"result":true)"}, 0},
+      {{R"("read","value":0,"not_found":true)", R"("write","value":0)"}, {R"("read","value":0)"}, 0},
+      {{R"("read","value":0,"not_found":true)", R"("write","value":0)", R"("delete")"}, {R"("read","value":0)"}, 1},
       {{R"("read","value":"")", R"("write","value":"a")", R"("delete")"}, {R"("write","value":"")", R"("read","value":"")"}, 0}};
   for (const char* process : {"client", "process"}) {  // with the second name, a file without a flag looks like the native format
     for (const Case& one : cases) {
@@ -114,6 +117,20 @@ TEST_F(JoinedLogs, ShareTheirRulesIfOneLacksAFieldOrHasAnother) {
     EXPECT_EQ(join("sequential", ann, bob, {"--columns", "read.no=found:"}), 1) << extra << said_;
     EXPECT_EQ(join("sequential", ann, bob, {"--columns", "read.ok=found:"}), 0) << extra << said_;
   }
+}
+
+TEST_F(JoinedLogs, AcceptEachWayToSayThatACasSwapped) {
+  const std::string ann =
+      folder_.write("a.jsonl", R"({"client":1,"op":"cas","key":"k","expected":null,"value":2,"swapped":true,"status":"ok"})");
+  const auto bob = [&](const char* outcome, int read) {
+    return folder_.write("b.jsonl", std::format(R"({{"client":2,"op":"cas","key":"k","expected":2,"value":3,{}}}
+{{"client":2,"op":"read","key":"k","value":{},"status":"ok"}})",
+                                                outcome, read));
+  };
+  EXPECT_EQ(join("sequential", ann, bob(R"("success":true,"status":"ok")", 3)), 0) << said_;
+  EXPECT_EQ(join("sequential", ann, bob(R"("status":"ok")", 3)), 2) << said_;
+  EXPECT_EQ(join("sequential", ann, bob(R"("status":"ok")", 3), {"--columns", "cas.ok=swapped:"}), 0) << said_;
+  EXPECT_EQ(join("sequential", ann, bob(R"("status":"ok")", 2), {"--columns", "cas.ok=swapped:"}), 1) << said_;
 }
 
 TEST_F(JoinedLogs, AskAboutAFlagThatOnlyOneTableHas) {
@@ -151,7 +168,8 @@ TEST_F(JoinedLogs, MayBeIndentedArrays) {
                       {"value", value},
                       {"start", start},
                       {"end", start + 1}});
-    return folder_.write(name + ".json", (name == "ann" ? rows : nlohmann::json{{"ops", rows}}).dump(2));
+    const std::string in_compact_style = std::regex_replace(rows.dump(2), std::regex(R"(\},\s+\{)"), "}, {");
+    return folder_.write(name + ".json", name == "ann" ? in_compact_style : nlohmann::json{{"ops", rows}}.dump(2));
   };
   EXPECT_EQ(join("linearizable", array("ann", "write", 7, 1001), array("bob", "read", 7, 1003)), 0) << said_;
   EXPECT_EQ(join("linearizable", array("ann", "write", 7, 1003), array("bob", "read", 7, 1001)), 1) << said_;
