@@ -59,7 +59,7 @@ constexpr std::array kElleAnomalies{
 
 /// The entry of that name. Throws UsageError with what was probably meant.
 template <class Table>
-typename Table::value_type entry_named(const Table& table, const std::string& name, const std::string& what) {
+Table::value_type entry_named(const Table& table, const std::string& name, const std::string& what) {
   const auto found = std::find_if(table.begin(), table.end(), [&](const auto& entry) { return entry.name == name; });
   if (found != table.end()) return *found;
   std::vector<std::string_view> names;
