@@ -88,7 +88,7 @@ add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
   message(FATAL_ERROR "Clio needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
-                      "scripts/install-toolchain.sh installs it. Then delete ${PROJECT_BINARY_DIR}/CMakeCache.txt.")
+                      "Put g++-16 on the PATH, or run scripts/install-toolchain.sh. Then unset CXX, and delete ${PROJECT_BINARY_DIR}/CMakeCache.txt.")
 endif()
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # a scanned source is left out of its unity batch

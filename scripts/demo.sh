@@ -5,9 +5,7 @@ cd "$(dirname "$0")/.."
 . scripts/toolchain.sh
 scripts/install-dependencies.sh --only-program
 cmake --preset release -DCLIO_BUILD_TESTS=OFF >/dev/null
-cores=$(getconf _NPROCESSORS_ONLN)
-minutes=$(((23 + cores - 1) / cores))  # docs/speed.md has the measurement
-[[ -x build/bin/clio ]] || echo "Building Clio. With $cores processors that takes up to about $((minutes < 2 ? 2 : minutes)) minutes."
+[[ -x build/bin/clio ]] || echo "Building Clio. The first build takes several minutes (docs/speed.md#building)."
 cmake --build build
 example=docs/examples/stale_read.jsonl
 [[ $# -gt 0 ]] || { printf '\n$ cat %s\n%s\n\n$ build/bin/clio check -m linearizable %s\n' "$example" "$(<"$example")" "$example"; }

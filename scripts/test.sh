@@ -8,12 +8,6 @@ cd "$(dirname "$0")/.."
 . scripts/toolchain.sh
 cores=$(nproc)
 
-# announce CPU_MINUTES: prints how long that much CPU time takes on this machine. docs/speed.md has the measurements.
-announce() {
-  local minutes=$((($1 + cores - 1) / cores))
-  echo "With $cores processors, the first run after scripts/demo.sh takes up to about $((minutes < 3 ? 3 : minutes)) minutes."
-}
-
 run_tests() { exec ctest --output-on-failure --no-tests=error --parallel "$cores" "$@"; }
 
 case ${1:-} in
@@ -32,7 +26,7 @@ case ${1:-} in
     targets=(clio clio_c "${path}all")  # for a directory whose tests are scripts
     ! compgen -G "$path*_test.c*" >/dev/null || targets=("clio_${folder}_tests")
     if [[ ! -f build-dev/build.ninja ]]; then
-      echo "With $cores processors, the first build takes about $(((21 + cores - 1) / cores)) minutes."
+      echo "The first build in build-dev takes about as long as scripts/demo.sh."
       scripts/install-dependencies.sh
     fi
     edited=$(git status --porcelain --no-renames --untracked-files=all -- '*.cpp' 2>/dev/null | cut -c4- | sort | paste -sd';') || edited=""
@@ -43,14 +37,13 @@ case ${1:-} in
     run_tests --test-dir build-dev --label-regex "^$folder\$" "${@:3}"
     ;;
   --all)
-    announce 77
+    echo "docs/speed.md#building says how long the first run takes."
     scripts/install-dependencies.sh --browser
     cmake --preset release -DCLIO_BUILD_TESTS=ON >/dev/null
     cmake --build build
     run_tests --test-dir build "${@:2}"
     ;;
   *)
-    announce 7
     echo "This smoke test skips the unit tests, the full brute-force comparison, browsers, real stores and packages."
     echo "scripts/test.sh --all runs them too. For the real stores, first run scripts/install-dependencies.sh --systems."
     scripts/install-dependencies.sh
