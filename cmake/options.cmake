@@ -11,6 +11,9 @@ endif()
 option(CLIO_BUILD_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(CLIO_BUILD_BENCHMARKS "Build the benchmarks" OFF)
 option(CLIO_BUILD_FUZZERS "Build the libFuzzer targets (clang)" OFF)
+if(CLIO_BUILD_MUTANTS)  # a mutant links the libraries of its test program, which other directories have found
+  set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL ON)
+endif()
 option(CLIO_WERROR "Warnings are errors" OFF)
 set(CLIO_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize takes them: address,undefined or thread")
 
