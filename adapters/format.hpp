@@ -70,6 +70,7 @@ struct ReadOptions {
   /// answer unknown instead of satisfied. A caller that sets `asked` applies that rule itself.
   bool allow_untested = false;
   table::JoinedRows* joined_rows = nullptr;              ///< borrowed; makes the tables of one run follow the same rules
+  std::optional<Partial> partial = std::nullopt;         ///< declares Header::partial, whatever the file says; Partial::nothing declares the log complete
 };
 
 /// Begins each option in the message of a rejection. Any other line break in a message comes from the user's file.

@@ -31,4 +31,7 @@ struct LintFinding {
 /// Whether the times are places in the file, of events or lines: they say what came first, and nothing of clocks or of how long anything took.
 [[nodiscard]] bool times_are_places(const History& history);
 
+/// Removes the findings that missing writes explain. lint() does this for a log that is declared partial.
+[[nodiscard]] std::vector<LintFinding> without_missing_writes(std::vector<LintFinding> findings);
+
 }  // namespace clio

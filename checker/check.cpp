@@ -14,6 +14,7 @@
 #include "checker/models/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/models/needs.hpp"
+#include "checker/assumptions/partial_logs.hpp"
 
 namespace clio {
 namespace {
@@ -49,6 +50,7 @@ std::vector<Verdict> decide_and_settle(const BaseRelations& relations, std::span
 std::vector<Verdict> unless_untested(std::vector<Verdict> verdicts, const History& history) {
   const Warning* const note = find_note(history.header(), needs::kAnswer.code);
   for (Verdict& verdict : verdicts) {
+    if (is_untested_pass(history, verdict)) verdict = untested_pass(history, verdict);
     if (note != nullptr && verdict.answer == Answer::satisfied) verdict = {.model = verdict.model, .reason = note->text, .applies = false};
   }
   return verdicts;

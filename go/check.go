@@ -83,6 +83,10 @@ type Options struct {
 	Flags   []string      // additional options for `clio check`, such as "--report=report.html" or "--staleness=500ms"
 	// VersionOrder declares that the recorded versions define the order of each key's updates, like `clio check --version-order`.
 	VersionOrder bool
+	// Partial declares what the log lacks, "start" or "writes", like `clio check --partial`.
+	Partial string
+	// Complete declares that a log in your own format has every write, like `clio check --complete`.
+	Complete bool
 	// AllowUntested lets a history satisfy a model that it could not have violated, like `clio check --allow-untested`.
 	AllowUntested bool
 }
@@ -165,6 +169,12 @@ func (o Options) check(history History, consistency string) (Verdict, *input, er
 	}
 	if o.VersionOrder {
 		arguments = append(arguments, "--version-order")
+	}
+	if o.Partial != "" {
+		arguments = append(arguments, "--partial="+o.Partial)
+	}
+	if o.Complete {
+		arguments = append(arguments, "--complete")
 	}
 	if o.AllowUntested {
 		arguments = append(arguments, "--allow-untested")

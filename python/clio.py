@@ -463,20 +463,20 @@ Duration = Union[str, int, float]  # "500ms", or a number in the unit of the his
 def check(history: History, models: str, *, object: Union[str, "os.PathLike[str]", None] = None, format: Optional[str] = None,
           columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
           staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False,
-          allow_untested: bool = False) -> Verdict: ...
+          allow_untested: bool = False, partial: Optional[str] = None, complete: bool = False) -> Verdict: ...
 
 
 @overload
 def check(history: History, models: Union[List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
           format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
           staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False,
-          allow_untested: bool = False) -> Verdicts: ...
+          allow_untested: bool = False, partial: Optional[str] = None, complete: bool = False) -> Verdicts: ...
 
 
 def check(history: History, models: Union[str, List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
           format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None,
           memory: Optional[int] = None, staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False,
-          allow_untested: bool = False) -> Union[Verdict, Verdicts]:
+          allow_untested: bool = False, partial: Optional[str] = None, complete: bool = False) -> Union[Verdict, Verdicts]:
     """Checks a history against one model, a list of models, or (by default) every model that applies.
 
         clio.check("history.rec", "linearizable")
@@ -496,13 +496,16 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
     staleness -- the bound of bounded-staleness: "500ms", or a number in the unit of the history's times
     settled_after -- for eventual: a read is final if it was called at least this long after the last ok update of its key had returned
     version_order -- declares that the versions define the order of each key's updates, and identify the update that each read observed
+    partial -- what the log lacks: "start" for the operations before it, or "writes" for any line
+    complete -- declares that a log in your own format has every write
     allow_untested -- lets the history satisfy a model that it could not have violated; otherwise the verdict is unknown if, for example, no read returned
 
     Raises Error if the history cannot be read or a model name is not recognised.
     """
     names = _model_names(models, timeout, memory)
     source = _source(history, format, None if object is None else os.fsdecode(object))
-    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order, allow_untested=allow_untested)
+    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order,
+                             allow_untested=allow_untested, partial=partial, complete=complete)
     judged = _judged(source, names, columns, timeout, memory)
     warnings, codes = judged.get("warnings", []), judged.get("warning_codes", [])
     verdicts = [Verdict(result, warnings, source, codes) for result in judged["results"]]
@@ -515,7 +518,8 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
 def anomalies(history: History, models: Union[str, List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
               format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
               staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False,
-              allow_untested: bool = False, trace: Union[str, "os.PathLike[str]", None] = None) -> List[Dict[str, Any]]:
+              allow_untested: bool = False, partial: Optional[str] = None, complete: bool = False,
+              trace: Union[str, "os.PathLike[str]", None] = None) -> List[Dict[str, Any]]:
     """Returns one row for each anomalous read and violated model, as `clio check --anomalies` does. The arguments are those of check().
 
         rows = clio.anomalies("history.rec", "linearizable")
@@ -529,7 +533,8 @@ def anomalies(history: History, models: Union[str, List[str], Tuple[str, ...], N
     """
     names = _model_names(models, timeout, memory)
     source = _source(history, format, None if object is None else os.fsdecode(object))
-    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order, allow_untested=allow_untested)
+    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order,
+                             allow_untested=allow_untested, partial=partial, complete=complete)
     with tempfile.TemporaryDirectory() as folder:
         path = os.path.join(folder, "anomalies.jsonl")
         judged = _judged(source, names, columns, timeout, memory, {"--anomalies": path, "--trace": None if trace is None else os.fsdecode(trace)})
@@ -570,6 +575,8 @@ class _Source(NamedTuple):
     settled_after: Optional[str] = None
     version_order: bool = False
     allow_untested: bool = False
+    partial: Optional[str] = None
+    complete: bool = False
 
     @property
     def place(self) -> str:
@@ -759,9 +766,10 @@ def _judged(source: _Source, models: List[str], columns: Optional[Dict[str, str]
             more_options: Optional[Dict[str, Optional[str]]] = None) -> Dict[str, Any]:
     """Returns the output of `clio check --json`. Raises Error if the history or an option is invalid."""
     options = {"--model": ",".join(models), "--object": source.object, "--format": source.format, "--columns": columns and json.dumps(columns), "--timeout": timeout, "--memory": memory,
-               "--staleness": source.staleness, "--settled-after": source.settled_after, **(more_options or {})}
+               "--staleness": source.staleness, "--settled-after": source.settled_after, "--partial": source.partial, **(more_options or {})}
     arguments = ["--json", *(f"{option}={value}" for option, value in options.items() if value)]
     arguments += ["--version-order"] if source.version_order else []
+    arguments += ["--complete"] if source.complete else []
     arguments += ["--allow-untested"] if source.allow_untested else []
     status, stdout, stderr = _run_check([*map(os.fsencode, arguments), b"--", source.path or b"-"], source.text)
     judged: List[Dict[str, Any]] = [json.loads(line) for line in stdout.splitlines()]
@@ -779,7 +787,7 @@ def _judged(source: _Source, models: List[str], columns: Optional[Dict[str, str]
 
 
 # Fields of a native history.
-_OF_HEADER = {"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness", "version_order"}
+_OF_HEADER = {"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness", "version_order", "partial"}
 _OF_OPERATION = {"process", "op", "key", "expected", "value", "success", "call", "return", "status", "node", "version", "txn", "final",
                  "from", "to", "prefix", "limit", "where", "descending"}
 

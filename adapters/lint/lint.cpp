@@ -10,6 +10,7 @@
 #include <set>
 #include <unordered_map>
 #include <unordered_set>
+#include <array>
 
 #include "adapters/formats/final_marks.hpp"
 #include "adapters/lint/gaps.hpp"
@@ -28,6 +29,7 @@
 #include "checker/kafka/kafka.hpp"
 #include "checker/scans/expansion.hpp"
 #include "checker/history/read_of_scan.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -488,8 +490,16 @@ Warning warning_of(const LintFinding& finding) {
 
 std::vector<LintFinding> lint(const History& history) { return lint(BaseRelations(history)); }
 
+std::vector<LintFinding> without_missing_writes(std::vector<LintFinding> findings) {
+  std::erase_if(findings, [](const LintFinding& finding) {
+    return std::ranges::contains(std::array{"unwritten-values", "earlier-data", "initial-value", "other-key", "reads-from-the-future"}, finding.rule);
+  });
+  return findings;
+}
+
 std::vector<LintFinding> lint(const BaseRelations& relations) {
   const std::size_t keys = relations.history().key_count();
+  if (is_declared_partial(relations.history().header())) return without_missing_writes(Linter(relations, keys).run());
   if (!relations.history().has_scans()) return Linter(relations, keys).run();
   const SubHistory reads = scans::with_reads(relations.history());
   std::vector<LintFinding> findings = Linter(BaseRelations(reads.history), keys).run();

@@ -416,10 +416,9 @@ class Detective {
     } else {
       report("earlier-data", tally,
              what + "data that no operation in this history had written yet" + where + " found " + describe(value) +
-                 "): was it left by an earlier run? Start each run with an empty store or new keys, or declare each key's initial value, "
-                 "as in "
+                 "): was it left by an earlier run? If so, add --partial start, or declare each key's initial value, as in "
                  "--initial '{\"x\":1}'",
-             what + "data from outside this run; start with an empty store");
+             what + "data from outside this run; add --partial start if the store was not empty");
     }
   }
 

@@ -1,13 +1,16 @@
 // Tested by tests/adapters/final_marks_test.cpp.
 #include "adapters/load/asked_durations.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "adapters/lint.hpp"
 #include "adapters/load/moved_times.hpp"
+#include "adapters/load/partial_logs.hpp"
 #include "adapters/versions/declared_versions.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
+#include "checker/relations/assumed_writes.hpp"
 #include "checker/wording/rounded_time.hpp"
 
 namespace clio {
@@ -83,7 +86,9 @@ HistoryOrErrors with_durations(History history, const Format* format, const Read
         with_reader_note(history, {"duration-without-unit", "--settled-after has no unit, so it is read in the history's time unit, as " +
                                                                 duration_text(*after, unit)});
   }
-  const std::vector<OpId> reads = settled_reads(history, *after);
+  if (history.header().partial == Partial::writes) return refuse("--settled-after", "the last update of a key may be missing from the log");
+  const Time in_progress = history.header().partial == Partial::start ? std::min(longest_latency(history), kNever - *after) : 0;
+  const std::vector<OpId> reads = settled_reads(history, *after + in_progress);
   if (!reads.empty()) return with_final_marks(std::move(history), reads);
   return with_reader_note(history, why_none_settled(history, *after));
 }
@@ -97,7 +102,8 @@ History with_reader_note(const History& history, Warning note) {
 }
 
 HistoryOrErrors with_asked_durations(History history, const Format* format, const ReadOptions& options) {
-  HistoryOrErrors timed = with_durations(std::move(history), format, options);
+  HistoryOrErrors timed = with_declared_gaps(std::move(history), format, options);
+  if (timed) timed = with_durations(*std::move(timed), format, options);
   if (!timed) return timed;
   return with_declared_versions(*std::move(timed), options);
 }

@@ -186,6 +186,7 @@ std::string Columns::settle() {
   if (std::string wrong = take_own_names(); !wrong.empty()) return wrong;
   if (std::string wrong = take_known_names(); !wrong.empty()) return wrong;
   take_empty();
+  if (options_.version_order) take_versions_as_values();
   find_events();
   decide_events();
   if (events_ && !has(Field::call) && return_may_be_answer()) {  // an event has one time
@@ -416,6 +417,13 @@ std::string Columns::take_known_names() {
 }
 
 /// Of columns without one thing in them, those whose names have one meaning: cas that expected nothing, reads that found nothing.
+/// A log may have versions without values. Each version then stands for its value.
+void Columns::take_versions_as_values() {
+  if (has(Field::version) && !has(Field::value) && !has(Field::result)) take(Field::value, of(Field::version));
+  if (has(Field::value) && !has(Field::version) && Names(ReadOptions()).field(columns_[of(Field::value)].name) == Field::version)
+    take(Field::version, of(Field::value));
+}
+
 void Columns::take_empty() {
   for (const Field field : {Field::value, Field::expected, Field::result}) {
     if (has(field)) continue;

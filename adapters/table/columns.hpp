@@ -130,6 +130,7 @@ class Columns {
   [[nodiscard]] bool has_clear_return() const;
   void take_times_of_requests();
   void take_ret();
+  void take_versions_as_values();
   void take_empty();
   std::string find_status();
   void find_levels();

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "checker/assumptions/partial_logs.hpp"
 #include "checker/assumptions/unsure_cas.hpp"
 
 namespace clio {
@@ -28,6 +29,18 @@ bool is_weak_pass_by_versions(const History& history, const Verdict& verdict) {
 
 bool is_violated_by_transactions(const History& history, const Verdict& verdict) {
   return history.transactional() && verdict.counterexample;
+}
+
+bool is_violated_without_real_time(const History& history, const Verdict& verdict) {
+  const std::optional<Assumed>& assumed = history.header().assumed;
+  return assumed && assumed->may_repeat && verdict.counterexample && !verdict.model->needs_times && verdict.model->change == Change::none;
+}
+
+std::optional<Alternative> with_earlier_repeats(Assumptions& /*all*/, const Verdict& /*violation*/) {
+  return Alternative{.doubt =
+                         "the log repeats values, so writes before its start may explain any read in this model. Use --version-order, "
+                         "or --partial writes if no key had a value twice",
+                     .method = kDependsOnMissingLines};
 }
 
 void report_future_read(Verdict& pass, Verdict strict, FutureReads policy) {
@@ -73,6 +86,8 @@ const Assumptions::Row Assumptions::kRows[] = {
     // A read may see a write that was called after the read had returned.
     {may_rely_on_future_read, [](Assumptions& all, const Verdict& pass) { return all.future_reads_.without_future_reads(pass); },
      Report::future_read},
+    // The writes before a partial log are only those that a model of real time can need.
+    {is_violated_without_real_time, with_earlier_repeats, Report::remaining_violation},
     // A key's versions never restart.
     {is_violated_by_versions, [](Assumptions& all, const Verdict& violation) { return all.versions_.with_restarts(violation); },
      Report::remaining_violation},

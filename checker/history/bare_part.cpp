@@ -8,7 +8,7 @@ Header bare_header(const History& history) {
   // The binding stops compiling if Header gets another member.
   const auto& [name, about, object, initial, initial_of, expect, clock_uncertainty, one_clock, cut_off, order_for_times, annotations, notes,
                user, time_unit, staleness, grouped, typed, only_real_time, reads_in_time, keeps_update_order, version_order, version_texts,
-               lost_version, shifted_times] = history.header();
+               lost_version, shifted_times, partial, assumed] = history.header();
   return {name,
           about,
           object,
@@ -32,7 +32,9 @@ Header bare_header(const History& history) {
           version_order,
           version_texts,
           lost_version,
-          shifted_times};
+          shifted_times,
+          partial,
+          assumed};
 }
 
 Header timing_of(const History& history) {

@@ -128,6 +128,24 @@ struct ShiftedTimes {
   friend bool operator==(const ShiftedTimes& a, const ShiftedTimes& b) { return a.pairs && b.pairs ? *a.pairs == *b.pairs : a.pairs == b.pairs; }
 };
 
+/// What a log may lack (docs/semantics.md, "Partial logs").
+enum class Partial : std::uint8_t {
+  nothing,
+  unsaid,  ///< a log in a user's own format that declares nothing; it is checked as complete, unless it has a value that no line wrote
+  start,   ///< the operations before its first call
+  writes,  ///< any operation
+};
+
+/// What with_assumed_writes() has done to a partial log.
+struct Assumed {
+  std::size_t writes = 0;
+  std::size_t omitted = 0;  ///< results that a missing update could always explain, apart from those of untested keys
+  bool may_repeat = false;  ///< further missing writes may explain any violation of a model without real time
+  std::string untested;     ///< why no model can count as satisfied; empty if they can
+
+  friend bool operator==(const Assumed&, const Assumed&) = default;
+};
+
 /// What a history's file says about itself.
 struct Header {
   std::string name;
@@ -154,6 +172,8 @@ struct Header {
   VersionTexts version_texts = {};
   std::optional<InputError> lost_version = std::nullopt;   ///< why the reader could not use some version of the file; no format holds it
   ShiftedTimes shifted_times = {};                         ///< no format holds them
+  Partial partial = Partial::nothing;
+  std::optional<Assumed> assumed = std::nullopt;           ///< set once the history has its assumed writes; no format holds it
 
   friend bool operator==(const Header&, const Header&) = default;
 };
@@ -256,6 +276,7 @@ class History {
   friend class HistoryBuilder;
   friend History with_final_marks(History history, std::span<const OpId> reads);
   friend History with_staleness(History history, Time bound);
+  friend History with_partial(History history, Partial partial);
   friend History with_reads_in_time(History history);
   friend History with_version_order(History history, bool declared);
   friend History with_lagging_reads(const History& history, std::vector<Time> calls);
@@ -279,6 +300,11 @@ class History {
 [[nodiscard]] History with_final_marks(History history, std::span<const OpId> reads);
 /// The same history with this bound for bounded-staleness. Precondition: it is not negative.
 [[nodiscard]] History with_staleness(History history, Time bound);
+/// The same history with this Header::partial.
+[[nodiscard]] inline History with_partial(History history, Partial partial) {
+  history.header_.partial = partial;
+  return history;
+}
 /// The same history with Header::reads_in_time. Precondition: it is timed.
 [[nodiscard]] History with_reads_in_time(History history);
 /// The same history with Header::version_order, or without it.
@@ -375,6 +401,8 @@ class HistoryBuilder {
   [[nodiscard]] bool has_raw_versions() const { return !raw_versions_.empty(); }
   /// Replaces the column of versions. Precondition: it is empty, or has one entry for each operation.
   void set_versions(std::vector<std::int64_t> versions) { history_.columns_.version = std::move(versions); }
+  /// Sets what History::id_in_file() returns. Precondition: it has one entry for each operation.
+  void set_ids_in_file(std::vector<OpId> ids) { history_.columns_.id_in_file = std::move(ids); }
 
   /// All that is wrong, in file order: at most `errors_max` of them, 0 for all. The builder is spent afterwards.
   [[nodiscard]] Result<History, std::vector<InputError>> build(std::size_t errors_max = 1) &&;

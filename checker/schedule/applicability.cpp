@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/engines/counter_bounds.hpp"
+#include "checker/history/assumed.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/kafka/kafka.hpp"
@@ -33,6 +34,7 @@ bool has_predicate(const History& history) {
 }  // namespace
 
 std::string not_applicable(const History& history, const Model& model) {
+  if (is_declared_partial(history.header()) && !history.header().assumed) return "the log is partial, and lacks its assumed writes";
   if (history.header().version_order) {
     if (history.object() != Object::register_ || history.has_scans())
       return "--version-order supports only histories of registers that have no scans";

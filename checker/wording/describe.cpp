@@ -7,6 +7,7 @@
 #include "checker/history/user_object.hpp"
 #include "checker/history/read_of_scan.hpp"
 #include "checker/support/unprintable.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -75,6 +76,7 @@ std::string whole_text(const Value& value) {
 std::string describe(const Value& value) { return whole_text(shortened(value)); }
 
 std::string describe(const History& history, ProcessId process) {
+  if (is_assumed(history, process)) return "an unlogged client";
   const Value& name = history.process_name(process);
   return (name.as_string() ? "" : "process ") + describe(name);
 }

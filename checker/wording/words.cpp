@@ -7,6 +7,7 @@
 #include "checker/objects/small.hpp"
 #include "checker/history/read_of_scan.hpp"
 #include "checker/models/declared_versions.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -17,14 +18,14 @@ bool has_crowded_lines(const History& history) {
   for (std::size_t i = 1; i < std::min(history.size(), kSampled); ++i) {
     const OpId a = id_at<OpId>(i - 1), b = id_at<OpId>(i);
     const bool together = history.transaction(a) == history.transaction(b) || are_of_one_scan(history, a, b) || (history.timed() && history.call(a) == history.call(b));
-    if (history.line(a) == history.line(b) && !together) return true;
+    if (history.line(a) == history.line(b) && !together && !is_assumed(history, a)) return true;
   }
   return false;
 }
 
 /// "1.7 ms " from the response of `earlier` to the call of `later`. Empty if that is not known.
 std::string gap_between(const History& history, OpId earlier, OpId later) {
-  return in_real_time_order(history, earlier, later) ? gap_text(history, history.response(earlier), history.call(later)) : "";
+  return in_real_time_order(history, earlier, later) && !is_assumed(history, earlier) ? gap_text(history, history.response(earlier), history.call(later)) : "";
 }
 
 }  // namespace
@@ -52,7 +53,7 @@ Words Words::with_keys() const {
   return words;
 }
 
-std::string Words::number(OpId op) const { return "op " + std::to_string(index(history_->id_in_file(op))); }
+std::string Words::number(OpId op) const { return is_assumed(*history_, op) ? "assumed" : "op " + std::to_string(index(history_->id_in_file(op))); }
 
 std::string Words::version(OpId op) const {
   const bool counts = history_->header().version_order && (versions::of_update(*history_, op) || versions::of_read(*history_, op));
@@ -60,6 +61,7 @@ std::string Words::version(OpId op) const {
 }
 
 std::string Words::line(OpId op) const {
+  if (is_assumed(*history_, op)) return " (assumed)";
   // A single process's operations read as a sequence, as in lecture notation.
   if (history_->process_count() > 1 && is_on_one_line(*history_)) return " (" + number(op) + ")";
   return history_->line(op) == 0 || crowded_lines_ ? "" : " (line " + std::to_string(history_->line(op)) + ")";
@@ -84,6 +86,7 @@ std::string Words::before(OpId earlier, OpId later) const { return gap_between(*
 
 std::string Words::returned_before(OpId earlier, const std::string& earlier_name, OpId later, const std::string& later_name) const {
   const Header& header = history_->header();
+  if (is_assumed(*history_, earlier)) return earlier_name + " is assumed to have returned before " + later_name + " was called";
   if (header.time_unit.exponent || !header.order_for_times.empty() || (header.typed.as == Typed::As::diagram && header.clock_uncertainty == 0))
     return earlier_name + " returned " + before(earlier, later) + " " + later_name + " was called";
   const std::string margin = header.clock_uncertainty == 0 ? "" : " (give or take " + std::to_string(header.clock_uncertainty) + ")";
@@ -101,7 +104,9 @@ std::string Words::brief(OpId op) const {
 
 std::string Words::process(OpId op) const { return describe(*history_, history_->process(op)); }
 
-std::string Words::whose(OpId op, OpId other) const { return history_->process(op) == history_->process(other) ? "it" : process(op); }
+std::string Words::whose(OpId op, OpId other) const {
+  return history_->process(op) == history_->process(other) && !is_assumed(*history_, op) ? "it" : process(op);
+}
 
 std::string_view Words::put() const {
   switch (history_->object()) {

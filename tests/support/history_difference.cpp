@@ -11,6 +11,7 @@ std::string difference(const History& a, const History& b) {
   x.time_unit = y.time_unit = {};  // writers may drop it
   x.notes.clear(), y.notes.clear();
   y.lost_version = x.lost_version;
+  for (Header* header : {&x, &y}) header->partial = header->partial == Partial::unsaid ? Partial::nothing : header->partial;
   y.shifted_times = x.shifted_times;
   if (!(x == y)) return "the header";
   if (a.size() != b.size() || a.transactional() != b.transactional()) return "size or transactions";

@@ -10,12 +10,13 @@
 #include "base/text/utf8.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/listed.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio::native {
 namespace {
 
 constexpr std::int64_t kVersion = 1;
-constexpr std::array<std::string_view, 10> kMembers{"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness", "version_order"};
+constexpr std::array<std::string_view, 11> kMembers{"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness", "version_order", "partial"};
 constexpr std::array kObjects{Object::register_, Object::counter, Object::set, Object::queue, Object::stack, Object::list, Object::mutex, Object::text};
 
 class HeaderReader {
@@ -43,6 +44,9 @@ class HeaderReader {
       } else if (name == "version_order") {
         header_.version_order = member.scalar == Value(true);
         if (!header_.version_order && member.scalar != Value(false)) wrong_type(name, member, "true or false");
+      } else if (name == "partial") {
+        const std::optional<Partial> partial = member.scalar.as_string() ? partial_named(*member.scalar.as_string()) : std::nullopt;
+        partial ? void(header_.partial = *partial) : wrong_type(name, member, R"("start" or "writes")");
       } else if (name != "initial" && name != "staleness") {
         error("found the unknown field " + in_quotes(name) + " in the header; expected " +
               listed(kMembers, "or", [&](std::string_view known) { return std::string(known == kMembers.front() ? version_ : known); }));

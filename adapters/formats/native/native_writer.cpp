@@ -14,6 +14,7 @@
 #include "adapters/formats/native/native.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -125,6 +126,7 @@ class NativeWriter {
     if (h.time_unit.exponent) field("time_unit"), json(Value(unit_text(*h.time_unit.exponent)));
     if (h.staleness) field("staleness"), integer(*h.staleness);
     if (h.version_order) field("version_order"), block_ += "true";
+    if (is_declared_partial(h)) field("partial"), json(Value(std::string(name_of(h.partial))));
     block_ += "}\n";
   }
 

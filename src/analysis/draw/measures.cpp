@@ -19,6 +19,8 @@
 #include "checker/history/duration.hpp"
 #include "src/analysis/judgement/annotations.hpp"
 #include "src/support/text/words.hpp"
+#include "checker/history/assumed.hpp"
+#include "checker/history/parts.hpp"
 
 namespace clio::draw {
 namespace {
@@ -225,8 +227,17 @@ std::vector<Chart> charts_of(const History& history, const std::optional<Stalene
   const bool places = times_are_places(history);
   if (places) std::erase_if(charts, [](const Chart& chart) { return chart.id == "staleness-time"; });
   if (!history.timed() || history.empty() || places) return charts;
-  add_percentiles(history, options.unit, charts);
-  add_over_time(history, options, charts);
+  const auto add_times_of = [&](const History& log) {
+    add_percentiles(log, options.unit, charts);
+    add_over_time(log, options, charts);
+  };
+  if (!history.header().assumed) {
+    add_times_of(history);
+    return charts;
+  }
+  std::vector<OpId> logged = all_operations(history);
+  std::erase_if(logged, [&](OpId op) { return is_assumed(history, op); });
+  if (!logged.empty()) add_times_of(sub_history(history, logged).history);
   return charts;
 }
 

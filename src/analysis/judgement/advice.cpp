@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "checker/assumptions/no_op_updates.hpp"
+#include "checker/assumptions/partial_logs.hpp"
 #include "checker/engines/likelihood.hpp"
 #include "checker/history/predicate_object.hpp"
 #include "checker/kafka/kafka.hpp"
@@ -175,7 +176,7 @@ OpenModels open_models(std::span<const Verdict> verdicts) {
   for (const Verdict& verdict : verdicts) {
     if (verdict.answer != Answer::unknown || !verdict.applies) continue;
     if (*verdict.model == kKafka) continue;  // it lacks polls, not time
-    if (verdict.engine == versions::kDependsOnNoOps) continue;
+    if (verdict.engine == versions::kDependsOnNoOps || verdict.engine == kDependsOnMissingLines) continue;
     open.models.push_back(verdict.model);
     if (!verdict.limit) continue;
     const SpentLimit& limit = *verdict.limit;

@@ -354,6 +354,7 @@ class Joiner {
     if (timed_ && !reading.staleness) builder.header().staleness = common_bound(files_);
     for (const JoinedFile& file : files_) {
       const Header& header = file.history.header();
+      builder.header().partial = std::max(builder.header().partial, header.partial);
       builder.header().version_order = builder.header().version_order || header.version_order;
       if (const std::optional<InputError>& lost = header.lost_version)
         builder.header().lost_version = InputError{0, file.path + ":" + std::to_string(lost->line) + ": " + lost->message};

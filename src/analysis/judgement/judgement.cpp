@@ -9,6 +9,7 @@
 #include "adapters/lint.hpp"
 #include "adapters/lint/gaps.hpp"
 #include "adapters/lint/unread_members.hpp"
+#include "checker/assumptions/partial_logs.hpp"
 #include "checker/explain/cause.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/history/user_object.hpp"
@@ -23,6 +24,7 @@
 #include "src/analysis/judgement/exercises.hpp"
 #include "src/analysis/judgement/leniency.hpp"
 #include "src/analysis/judgement/out_of_memory.hpp"
+#include "src/analysis/judgement/partial_logs.hpp"
 
 namespace clio {
 namespace {
@@ -39,7 +41,8 @@ std::chrono::nanoseconds measuring_time(const BaseRelations& relations) {
 /// What lint finds in the whole recording, for a slice always lacks something.
 std::vector<LintFinding> findings_of(const History& recording, const BaseRelations& relations, const Question& question) {
   if (!question.warn) return {};
-  return &recording == &relations.history() ? lint(relations) : lint(recording);
+  if (&recording == &relations.history()) return lint(relations);
+  return relations.history().header().assumed ? without_missing_writes(lint(recording)) : lint(recording);
 }
 
 /// The ids of the models that a classification gave up, separated by commas.
@@ -56,9 +59,11 @@ std::string given_up(const Judgement& judgement) {
 void warn(Judgement& judgement, const Question& question, const std::vector<LintFinding>& findings) {
   if (!question.slice.everything()) {
     const std::string what = "only a slice was checked (" + describe(question.slice) + ")";
-    judgement.warnings.push_back(
-        {"slice", what + ": a slice can hide violations or cause false ones", what + ", which can hide violations or cause false ones"});
+    const bool may_lack_sources = !question.slice.keys.empty() && judgement.history().transactional();
+    const std::string harm = may_lack_sources ? "can hide violations or cause false ones" : "can hide violations";
+    judgement.warnings.push_back({"slice", what + ": a slice " + harm, what + ", which " + harm});
   }
+  if (judgement.history().header().assumed) judgement.warnings.push_back(warning_on_assumed_writes(judgement.history()));
   if (judgement.history().empty()) judgement.warnings.push_back(no_operations());
   if (const std::string ids = given_up(judgement); !ids.empty()) {
     judgement.warnings.push_back({"models-left-out",
@@ -186,6 +191,7 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
   };
   if (question.decided) {
     options.decided = [&](const Verdict& verdict) {
+      if (is_untested_pass(relations.history(), verdict)) return question.decided(judgement, untested_pass(relations.history(), verdict));
       const Need* const need = unmet_need(verdict);
       if (need != nullptr) return question.decided(judgement, untested(verdict, *need));
       const bool has_script = relations.history().header().user != nullptr;
@@ -199,6 +205,7 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
     return;
   }
   for (Verdict& verdict : judgement.verdicts) {
+    if (is_untested_pass(relations.history(), verdict)) verdict = untested_pass(relations.history(), verdict);
     if (relations.history().header().user) verdict = unless_misread(verdict);
     const Need* const need = unmet_need(verdict);
     if (need == nullptr) continue;
@@ -241,9 +248,10 @@ void add_causes_and_counts(Judgement& judgement, const BaseRelations& relations,
 
 ReadOptions::Asked asked_of(const Question& question) {
   const auto part = [slice = question.slice](const History& history) -> std::optional<History> {
-    if (slice.everything()) return std::nullopt;
-    Result<SubHistory, std::string> sliced = slice_of(history, slice);
-    return sliced ? std::optional(std::move(sliced->history)) : std::nullopt;
+    std::optional<History> completed = completed_if_partial(history);
+    if (slice.everything()) return completed;
+    Result<SubHistory, std::string> sliced = slice_of(completed ? *completed : history, slice);
+    return sliced ? std::optional(std::move(sliced->history)) : std::move(completed);
   };
   return {.models = question.models,
           .limits = question.options.limits,
@@ -283,20 +291,29 @@ Judgement judge(std::string path, const History& history, const Question& questi
     return judgement;
   }
   try {
+    const auto replace_subject = [&](History other) {
+      judgement.owned = std::make_unique<const History>(std::move(other));
+      judgement.subject = judgement.owned.get();
+    };
+    if (std::optional<History> completed = completed_if_partial(history)) replace_subject(*std::move(completed));
     if (!question.slice.everything()) {
-      Result<SubHistory, std::string> slice = slice_of(history, question.slice);
+      Result<SubHistory, std::string> slice = slice_of(judgement.history(), question.slice);
       if (!slice) {
         judgement.error = InputError{.line = 0, .message = slice.error()};
         return judgement;
       }
-      judgement.owned = std::make_unique<const History>(std::move(slice->history));
-      judgement.subject = judgement.owned.get();
+      replace_subject(std::move(slice->history));
     }
-    const BaseRelations relations(judgement.history(),
-                                  question.options.limits.jobs);  // once, for the warnings, the verdicts and the measures
+    BaseRelations relations(judgement.history(), question.options.limits.jobs);  // once, for the warnings, the verdicts and the measures
+    const std::optional<InputError> doubt = question_about_missing_writes(relations);
+    if (doubt) {
+      replace_subject(completed_in_doubt(judgement.history(), *doubt));
+      relations = BaseRelations(judgement.history(), question.options.limits.jobs);
+    }
     auto findings = run_async(question.options.limits.jobs, history.size(), [&] { return findings_of(history, relations, question); });
     answer(judgement, relations, question);
     warn(judgement, question, findings.get());
+    if (doubt && judgement.weakest_violated.empty()) judgement.error = doubt;
     if (judgement.judged()) compare_with_elle(judgement, relations, question);
     if (judgement.judged()) add_causes_and_counts(judgement, relations, question);
   } catch (const UserObjectError& wrong) {
@@ -336,11 +353,5 @@ ExitStatus worse(ExitStatus a, ExitStatus b) {
 int exit_status(ExitStatus outcome) { return static_cast<int>(outcome); }
 
 Warning no_operations() { return {"no-operations", "the history has no operations, so nothing is proved"}; }
-
-std::size_t pending_count(const History& history) {
-  std::size_t pending = 0;
-  for (std::size_t i = 0; i < history.size(); ++i) pending += history.status(id_at<OpId>(i)) == Status::unknown ? 1 : 0;
-  return pending;
-}
 
 }  // namespace clio

@@ -82,7 +82,4 @@ enum class ExitStatus : std::uint8_t {
 /// The warning about an empty history.
 [[nodiscard]] Warning no_operations();
 
-/// Operations that nobody knows the fate of.
-[[nodiscard]] std::size_t pending_count(const History& history);
-
 }  // namespace clio

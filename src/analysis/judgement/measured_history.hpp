@@ -14,6 +14,7 @@ struct MeasuredHistory {
   std::optional<Staleness> staleness;
   Atomicity atomicity;  ///< valid only if `staleness` is set
   Asynchrony asynchrony;
+  std::optional<History> completed;  ///< a partial log with its assumed writes; all measures but `statistics` then refer to it
 };
 
 }  // namespace clio

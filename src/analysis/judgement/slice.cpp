@@ -1,6 +1,8 @@
 #include "src/analysis/judgement/slice.hpp"
 
 #include "checker/history/scan.hpp"
+#include "checker/history/final_reads.hpp"
+#include "checker/history/parts.hpp"
 
 namespace clio {
 namespace {
@@ -37,8 +39,6 @@ void append(std::string& text, std::string_view label, const std::string& what) 
 
 Result<SubHistory, std::string> slice_of(const History& history, const Slice& slice) {
   if (history.has_scans() && !slice.keys.empty()) return Unexpected(std::string(kScansSpanKeys));
-  if (history.header().version_order && (!slice.processes.empty() || slice.from || slice.to))
-    return Unexpected(std::string("--process, --from and --to cannot be used with the version order, which needs all updates of a key"));
   std::vector<bool> keys, processes;
   if (const auto unknown = mark<KeyId>(
           slice.keys, history.key_count(), [&](KeyId k) { return history.key_name(k); }, keys)) {
@@ -50,19 +50,30 @@ Result<SubHistory, std::string> slice_of(const History& history, const Slice& sl
   }
   if ((slice.from || slice.to) && !history.timed()) return Unexpected(std::string("--from and --to need times, and the history has none"));
 
-  const auto asked_for = [&](OpId op) {
-    if (!keys[index(history.key(op))] || !processes[index(history.process(op))]) return false;
+  const auto has_key = [&](OpId op) { return keys[index(history.key(op))]; };
+  const auto is_asked_for = [&](OpId op) {
+    if (!has_key(op) || !processes[index(history.process(op))]) return false;
     return !(slice.from && history.call(op) < *slice.from) && !(slice.to && history.call(op) > *slice.to);
+  };
+  if (!history.empty() && first_operation(history, is_asked_for) == kNoOp) return Unexpected("no operation is in the slice (" + describe(slice) + ")");
+  // A transaction, a scan or a call of a user's object can involve other keys than its own.
+  const bool spans_keys = history.transactional() || history.has_scans() || history.object() == Object::user;
+  std::vector<bool> is_used(history.key_count(), spans_keys);
+  for (const OpId op : all_operations(history)) {
+    if (is_asked_for(op) && !spans_keys) is_used[index(history.key(op))] = true;
+  }
+  const auto may_be_seen = [&](OpId op) {
+    const bool is_update = history.kind(op) != Kind::scan && !is_read(history, op) && history.status(op) != Status::fail;
+    return is_update && (history.has_scans() || (has_key(op) && is_used[index(history.key(op))]));
   };
   std::vector<OpId> kept;
   for (std::size_t t = 0; t < history.transaction_count(); ++t) {
     const TxnId txn = id_at<TxnId>(t);
     const std::size_t first = index(history.first_of(txn)), end = first + history.length_of(txn);
     bool wanted = false;
-    for (std::size_t i = first; i < end; ++i) wanted = wanted || asked_for(id_at<OpId>(i));
+    for (std::size_t i = first; i < end; ++i) wanted = wanted || is_asked_for(id_at<OpId>(i)) || may_be_seen(id_at<OpId>(i));
     for (std::size_t i = first; wanted && i < end; ++i) kept.push_back(id_at<OpId>(i));
   }
-  if (kept.empty() && !history.empty()) return Unexpected("no operation is in the slice (" + describe(slice) + ")");
   return sub_history(history, kept);
 }
 

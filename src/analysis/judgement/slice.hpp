@@ -9,8 +9,8 @@
 
 namespace clio {
 
-/// The part of a history that somebody wants judged. Removing operations can hide a violation and, where a read loses its source, invent
-/// one.
+/// The part of a history that somebody wants judged. It also has all updates of its keys, because its reads may have seen them. Only a
+/// transaction that uses other keys too can then lose a source.
 struct Slice {
   /// Names as one types them: an integer by its digits, a string with or without its JSON quotes ("1" in quotes is the string alone).
   /// Empty: all.

@@ -13,6 +13,7 @@
 #include "src/analysis/report/statistics_json.hpp"
 #include "src/analysis/report/views_report.hpp"
 #include "src/support/text/words.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -171,10 +172,12 @@ std::string judgement_json(const Judgement& judgement, const JsonOptions& option
     return json_line(json);
   }
   const History& history = judgement.history();
-  json["operations"] = history.size();
-  json["processes"] = history.process_count();
+  const LoggedCounts logged = logged_counts(history);
+  json["operations"] = logged.operations;
+  json["processes"] = logged.processes;
   json["keys"] = history.key_count();
-  json["pending"] = pending_count(history);
+  json["pending"] = logged.pending;
+  if (history.header().assumed) json["assumed_writes"] = history.header().assumed->writes;
   if (!options.shard.empty()) json["gaps"] = gaps_of(history, std::array{&kBoundedStaleness});  // the only one of theirs with a need of its own
   json["strongest"] = OrderedJson::array();
   for (const Model* model : judgement.strongest) json["strongest"].push_back(model->id);

@@ -62,7 +62,8 @@ std::string statistics_json(const std::string& path, const History& history, con
     json["staleness"] = staleness_json(*measured.staleness, measured.atomicity);
     if (!clocked) json["staleness"]["time_max"] = 0;
   }
-  add_asynchrony(json, history, measured.asynchrony);
+  if (measured.completed) json["assumed_writes"] = measured.completed->header().assumed->writes;
+  add_asynchrony(json, measured.completed ? *measured.completed : history, measured.asynchrony);
   return json_line(json);
 }
 

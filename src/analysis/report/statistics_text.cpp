@@ -108,10 +108,11 @@ std::string k_text(const Atomicity& atomicity) {
 }  // namespace
 
 std::string statistics_text(const std::string& path, const History& history, const MeasuredHistory& measured, const Palette& palette) {
-  const auto& [statistics, staleness, atomicity, asynchrony] = measured;
+  const auto& [statistics, staleness, atomicity, asynchrony, completed] = measured;
   std::string text = palette.strong(printable(path));
   if (!history.header().name.empty()) text += palette.faint("  " + printable(history.header().name));
   text += "\n" + row(palette, "operations", outcomes(statistics.by_status));
+  if (completed) text += row(palette, "assumed", counted(completed->header().assumed->writes, "write") + " that the log lacks");
   if (history.transactional()) text += row(palette, "transactions", outcomes(statistics.transactions_by_status));
   if (history.object() != Object::register_) text += row(palette, "object", std::string(object_name(history.header())));
   if (history.empty()) return text;
@@ -123,7 +124,7 @@ std::string statistics_text(const std::string& path, const History& history, con
   const bool places = times_are_places(history);
   text += places ? row(palette, "times", "none: the file's order is used instead") : history.timed() ? times(palette, statistics, history.transactional()) : row(palette, "times", "none");
   if (staleness) text += staleness_rows(palette, *staleness, places, history.header().time_unit) + row(palette, "k-atomicity", k_text(atomicity));
-  for (const NumberText& number : asynchrony_text(history, asynchrony)) {
+  for (const NumberText& number : asynchrony_text(completed ? *completed : history, asynchrony)) {
     for (std::size_t i = 0; i < number.lines.size(); ++i) text += row(palette, i == 0 ? number.label : "", printable(number.lines[i]));
   }
   return text;

@@ -18,6 +18,7 @@
 #include "src/support/text/fitting.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -30,11 +31,11 @@ std::string place(const Judgement& judgement, OpId op) {
 }
 
 std::string sizes(const History& history) {
-  std::string text = counted(history.size(), "operation") + ", " + counted(history.process_count(), "process") + ", " +
+  const auto [operations, processes, pending] = logged_counts(history);
+  std::string text = counted(operations, "operation") + ", " + counted(processes, "process") + ", " +
                      counted(history.key_count(), "key");
   if (history.transactional()) text += ", " + counted(history.transaction_count(), "transaction");
   if (history.object() != Object::register_) text.append(", object ").append(object_name(history.header()));
-  const std::size_t pending = pending_count(history);
   if (pending > 0) text += ", " + std::to_string(pending) + " pending";
   return text;
 }

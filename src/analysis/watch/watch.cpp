@@ -20,6 +20,7 @@
 #include <chrono>
 #include <utility>
 
+#include "checker/history/assumed.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/kafka/kafka.hpp"
@@ -122,6 +123,8 @@ std::optional<InputError> Watch::refusal(const History& history) const {
   if (kafka::is_kafka(history.header()))
     return InputError{
         .line = 0, .message = "found the object kafka, which 'clio watch' does not support; use 'clio check' once the recording has ended"};
+  if (is_declared_partial(history.header()))
+    return InputError{.line = 0, .message = "found \"partial\", which 'clio watch' does not support; use 'clio check' instead"};
   if (history.header().version_order)
     return InputError{
         .line = 0,

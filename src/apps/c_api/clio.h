@@ -108,6 +108,10 @@ CLIO_API int clio_load_text_with(const clio_reading *reading, const char *text, 
  * (which may be NULL). */
 CLIO_API int clio_declare_version_order(clio_history *history, char **error);
 
+/* Declares what the log lacks, as `clio check --partial` does: "start" or "writes". NULL declares it complete. Returns like
+ * clio_declare_version_order. */
+CLIO_API int clio_declare_partial(clio_history *history, const char *lacks, char **error);
+
 /* Lets the history satisfy a model that it could not have violated, as `clio check --allow-untested` does. Otherwise the verdict is
  * unknown if, for example, no operation returned a result. */
 CLIO_API void clio_allow_untested(clio_history *history);

@@ -21,6 +21,8 @@
 #include "src/analysis/report/json.hpp"
 #include "src/analysis/report/views_report.hpp"
 #include "src/analysis/report/version.hpp"
+#include "adapters/load/partial_logs.hpp"
+#include "checker/history/assumed.hpp"
 
 /// What the opaque handle points at.
 struct clio_history {
@@ -211,18 +213,32 @@ int clio_load_text_with(const clio_reading* reading, const char* text, size_t le
   });
 }
 
-int clio_declare_version_order(clio_history* history, char** error) {
+/// Replaces the history with what `declared_on` makes of a copy, unless that fails.
+template <class Declare>
+static int declare(clio_history* history, char** error, const Declare& declared_on) {
   clio_history* declared = nullptr;
   const int status = hand_out("", nullptr, &declared, error, [&](const clio::Format*, const clio::ReadOptions&) -> clio::Result<clio::Loaded, std::vector<clio::InputError>> {
     if (history == nullptr) throw BadArgument("the history is null");
     clio::History copy = clio::sub_history(history->history, clio::all_operations(history->history)).history;
-    clio::HistoryOrErrors read = clio::with_declared_versions(std::move(copy), {.version_order = true});
+    clio::HistoryOrErrors read = declared_on(std::move(copy));
     if (!read) return clio::Unexpected(std::move(read).error());
     return clio::Loaded{.history = std::move(read).value()};
   });
   if (declared != nullptr) history->history = std::move(declared->history);
   delete declared;
   return status;
+}
+
+int clio_declare_version_order(clio_history* history, char** error) {
+  return declare(history, error, [](clio::History copy) { return clio::with_declared_versions(std::move(copy), {.version_order = true}); });
+}
+
+int clio_declare_partial(clio_history* history, const char* lacks, char** error) {
+  return declare(history, error, [&](clio::History copy) {
+    const std::optional<clio::Partial> partial = lacks == nullptr ? clio::Partial::nothing : clio::partial_named(lacks);
+    if (!partial) throw BadArgument(R"(a log can lack "start" or "writes")");
+    return clio::with_declared_gaps(std::move(copy), nullptr, {.partial = partial});
+  });
 }
 
 void clio_allow_untested(clio_history* history) {

@@ -27,6 +27,7 @@
 #include "src/analysis/report/html/trace_json.hpp"
 #include "src/analysis/report/json.hpp"
 #include "src/analysis/report/views_report.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -86,7 +87,7 @@ class Page {
               {"unit", history_.header().time_unit.exponent ? duration_text(1, history_.header().time_unit) : ""},
               {"transactional", history_.transactional()},
               {"uncertainty", history_.header().clock_uncertainty},
-              {"pending", pending_count(history_)},
+              {"pending", logged_counts(history_).pending},
               {"classified", judgement_.classified},
               {"warnings", OrderedJson::array()},
               {"models", models()},

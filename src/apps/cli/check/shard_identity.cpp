@@ -9,6 +9,7 @@
 #include "base/files/files.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/running_digest.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -50,6 +51,7 @@ std::string digest_of_options(const Format* format, const ReadOptions& reading, 
   if (reading.staleness) add("staleness", duration_identity(*reading.staleness));
   if (reading.settled_after) add("settled-after", duration_identity(*reading.settled_after));
   if (header.version_order) add("version-order", "");
+  if (is_declared_partial(header)) add("partial", std::string(name_of(header.partial)));
   if (header.user) add("object", header.user->source());
   for (const std::string& key : std::set(slice.keys.begin(), slice.keys.end())) add("key", key);
   for (const std::string& process : std::set(slice.processes.begin(), slice.processes.end())) add("process", process);

@@ -10,6 +10,8 @@
 #include "src/apps/cli/options/options.hpp"
 #include "src/analysis/report/text.hpp"
 #include "src/analysis/verify/verify.hpp"
+#include "src/analysis/judgement/partial_logs.hpp"
+#include "checker/history/digest.hpp"
 
 namespace clio {
 namespace {
@@ -46,7 +48,9 @@ class VerifyCommand final : public Command {
     if (!certificate) return unusable(certificate_, certificate.error(), console);
     const auto loaded = load(history_, format, reading);
     if (!loaded) return unusable(history_, loaded.error().front(), console);
-    verify::Answer answer = verify::verify(loaded->history, certificate->text());
+    const std::optional<History> completed = completion_named_in(certificate->text(), loaded->history);
+    verify::Answer answer = verify::verify(completed ? *completed : loaded->history, certificate->text());
+    if (completed && answer.outcome == verify::Ruling::accepted) answer.message += ", under --partial " + std::string(name_of(completed->header().partial)) + ". " + warning_on_assumed_writes(*completed).text;
     if (answer.outcome == verify::Ruling::refused) answer = migrations::migrated_certificate(certificate->text(), std::move(answer), *loaded, history_, reading);
     const InputError where{.line = answer.line, .message = answer.message};
     switch (answer.outcome) {
@@ -58,6 +62,18 @@ class VerifyCommand final : public Command {
   }
 
  private:
+  /// The certificate of a partial log has the digest of the history with its assumed writes.
+  static std::optional<History> completion_named_in(std::string_view certificate, const History& log) {
+    const auto is_named = [&](const History& history) {
+      return certificate.contains(digest(with_version_order(changed_view(history, {}, history.header().clock_uncertainty), certificate.contains("\nversion-order\n"))));
+    };
+    if (!why_not_partial(log).empty() || is_named(log)) return std::nullopt;
+    for (const Partial partial : {Partial::writes, Partial::start}) {
+      if (History completed = with_assumed_writes(log, partial); is_named(completed)) return completed;
+    }
+    return std::nullopt;
+  }
+
   static ExitStatus unusable(const std::string& path, const InputError& error, Console& console) {
     console.err << error_text(path, error) << '\n';
     return ExitStatus::unusable;

@@ -15,6 +15,7 @@
 #include "src/analysis/report/text.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
+#include "src/analysis/judgement/partial_logs.hpp"
 
 namespace clio {
 namespace {
@@ -100,7 +101,9 @@ class ConvertCommand final : public Command {
       throw UsageError("the output would replace " + out_ + ", which contains " + what_it_holds(out_, beginning_of(out_)) +
                        "; choose another file name, or pass --force. 'clio convert' converts one file at a time");
     }
-    const std::vector<std::string> lost = to.write(loaded->history, out.stream(), {.lossy = lossy_});
+    const bool loses_partial = is_declared_partial(loaded->history.header()) && to.id != "native" && to.id != "columnar";
+    std::vector<std::string> lost = loses_partial && !lossy_ ? std::vector<std::string>() : to.write(loaded->history, out.stream(), {.lossy = lossy_});
+    if (loses_partial) lost.emplace_back("the declaration that the log is partial");
     console.out << std::flush;
     progress.clear();
     for (const std::string& what : lost)
@@ -136,6 +139,8 @@ class ConvertCommand final : public Command {
     options.doubts = &weighed;
     options.asked = ReadOptions::Asked();
     if (const auto question = loaded ? question_about_assumptions(*loaded, options, read) : std::nullopt) return Unexpected(std::vector{*question});
+    const bool may_be_partial = loaded && loaded->history.header().partial == Partial::unsaid;
+    if (const auto question = may_be_partial ? question_about_missing_writes(BaseRelations(loaded->history)) : std::nullopt) return Unexpected(std::vector{*question});
     return loaded;
   }
 

@@ -15,6 +15,7 @@
 #include "src/analysis/report/statistics_text.hpp"
 #include "src/analysis/report/text.hpp"
 #include "src/support/text/words.hpp"
+#include "src/analysis/judgement/partial_logs.hpp"
 
 namespace clio {
 namespace {
@@ -102,9 +103,11 @@ class StatsCommand final : public Command {
     const std::chrono::nanoseconds for_least_bound = kLeastBoundTime + kLeastBoundReadings * (Budget::Clock::now() - start);
     if (!loaded) return Unexpected(loaded.error().front());
     limits.progress->phase = "counting";
-    const History& history = loaded->history;
+    const History& log = loaded->history;
+    MeasuredHistory measured{.statistics = statistics_of(log), .completed = completed_if_partial(log)};
+    const History& history = measured.completed ? *measured.completed : log;
     const BaseRelations relations(history);
-    MeasuredHistory measured{.statistics = statistics_of(history), .staleness = measure_staleness(relations)};
+    measured.staleness = measure_staleness(relations);
     if (measured.staleness) measured.atomicity = decide_atomicity(relations, limits);
     Limits bounded = limits;
     bounded.time = limits.time.value_or(for_least_bound);
@@ -112,7 +115,7 @@ class StatsCommand final : public Command {
     const std::string trace = trace_.empty() ? trace_beside(input.path) : can_reread_trace ? trace_ : "";
     measured.asynchrony = measure_asynchrony(history, bounded, replica_events_in_file(trace, history).get());
     if (plots) plot(input.path, history, measured.staleness, *plots);
-    return json_ ? statistics_json(input.path, history, measured) + "\n" : statistics_text(input.path, history, measured, palette);
+    return json_ ? statistics_json(input.path, log, measured) + "\n" : statistics_text(input.path, log, measured, palette);
   }
 
   void plot(const std::string& path, const History& history, const std::optional<Staleness>& staleness, OutputFile& file) const {

@@ -27,6 +27,7 @@
 #include "src/support/text/commas.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -176,6 +177,8 @@ void InputOptions::add_reading(CLI::App& command, FormatOption format) {
       ->group(kReading);
   command.add_option("--columns", columns_, "The names that your CSV or JSON uses for Clio's fields and operations. For example, process=client,write=save means that the column 'client' identifies the process, and that the operation 'save' is a write. You can also pass a JSON file with the mapping")->default_str("detected")->type_name("MAPPING|FILE")->group(kReading);
   command.add_flag("--version-order", version_order_, "Use the store's version numbers to order the updates of each key, and to identify the update that each read observed")->group(kReading);
+  CLI::Option* const partial = add_choice(command, "--partial", partial_, {"start", "writes"}, "What the log lacks: the operations before its start, or any line. Clio then assumes the writes that its reads need")->default_str("from the file")->group(kReading);
+  command.add_flag("--complete", complete_, "The log has every write, so a read of any other value is a violation")->group(kReading)->excludes(partial);
   const auto duration = [](const std::string& text) {
     const Result<Duration, std::string> read = duration_of(text);
     return read ? std::string() : read.error();
@@ -214,6 +217,7 @@ ReadOptions InputOptions::read_options() const {
   if (!read_nil_.empty()) options.read_nil = read_nil_ == "initial" ? ReadOptions::ReadNil::initial : ReadOptions::ReadNil::unknown;
   if (!fail_cas_.empty()) options.fail_cas = fail_cas_ == "none" ? ReadOptions::FailCas::none : ReadOptions::FailCas::mismatch;
   options.version_order = version_order_;
+  options.partial = complete_ ? Partial::nothing : partial_named(partial_);
   if (!staleness_.empty()) options.staleness = usable(duration_of(staleness_));
   if (!settled_after_.empty()) options.settled_after = usable(duration_of(settled_after_));
   if (columns_.empty()) return options;

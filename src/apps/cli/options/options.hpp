@@ -40,8 +40,8 @@ class InputOptions {
 
  private:
   std::vector<std::string> paths_;
-  std::string format_, initial_, object_, read_nil_, fail_cas_, columns_, staleness_, settled_after_;
-  bool version_order_ = false;
+  std::string format_, initial_, object_, read_nil_, fail_cas_, columns_, staleness_, settled_after_, partial_;
+  bool version_order_ = false, complete_ = false;
   const CLI::Option* initial_option_ = nullptr;
   const CLI::App* command_ = nullptr;
 };

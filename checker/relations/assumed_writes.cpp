@@ -1,0 +1,302 @@
+// Removing reads and unread writes from a valid history leaves it valid. So a partial log needs only one more thing to be valid too: a
+// source for each read. An assumed write has no more constraints than the missing one, because it belongs to no client of the log.
+//
+// Each key gets its writes in one of three ways. With unique values, there is one for each value that no line wrote. With a version order,
+// there is one wherever the versions show a value that the preceding logged update did not write. With repeated values, a missing write
+// could explain any read, so only the reads near the start of a log that lacks nothing else can get their own.
+//
+// Tested by tests/oracle/partial_logs_test.cpp.
+#include "checker/relations/assumed_writes.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "checker/history/parts.hpp"
+#include "checker/history/versions.hpp"
+#include "checker/support/assert.hpp"
+
+namespace clio {
+namespace {
+
+using KeyValues = std::set<std::pair<KeyId, ValueId>>;
+
+/// The values of updates that did not take effect. A read of such a value is an anomaly, not a sign of a missing write.
+KeyValues values_of_refused_updates(const History& log) {
+  KeyValues values;
+  for (std::size_t i = 0; i < log.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    const bool is_refused = log.status(op) == Status::fail || (log.status(op) == Status::ok && !log.success(op));
+    if (is_refused && log.kind(op) != Kind::read) values.emplace(log.key(op), log.value(op));
+  }
+  return values;
+}
+
+ValueId value_seen_by(const History& log, OpId op) { return log.kind(op) == Kind::cas ? log.expected(op) : log.value(op); }
+
+bool observes_value(const BaseRelations& relations, OpId op) { return relations.reads(op) && !relations.reads_other(op); }
+
+bool has_no_writer(const BaseRelations& relations, OpId read) {
+  return relations.writers(relations.read_cell(read)).empty() && !relations.is_initial(relations.read_cell(read));
+}
+
+Time saturated_sum(Time time, Time duration) { return time > 0 && duration >= kNever - time ? kNever - 1 : time + duration; }
+
+class Completion {
+ public:
+  Completion(const History& log, Partial partial) : log_(log), relations_(log), partial_(partial), is_omitted_(log.size()) {
+    if (!log.timed() || log.empty()) return;
+    first_call_ = std::ranges::min(log.columns().call.all());
+    deadline_ = saturated_sum(first_call_, longest_latency(log));
+  }
+
+  History history() && {
+    std::vector<KeyId> keys, untested;
+    for (std::size_t k = 0; k < log_.key_count(); ++k) keys.push_back(id_at<KeyId>(k));
+    // A short log may show a repeat on only some keys. Only `writes` declares that the others have none.
+    const bool all_repeat =
+        partial_ == Partial::start && (has_value_in_two_keys() || std::ranges::any_of(keys, [&](KeyId key) { return shows_repeats(key); }));
+    for (const KeyId key : keys) {
+      const bool repeats = all_repeat || (partial_ == Partial::writes && shows_repeats(key));
+      if (has_versions(key)) {
+        add_by_versions(key, repeats);
+      } else if (!repeats) {
+        add_by_values(key);
+      } else if (partial_ == Partial::start) {
+        add_near_the_start(key);
+      } else {
+        untested.push_back(key);
+      }
+    }
+    std::erase_if(untested,
+                  [&](KeyId key) { return std::ranges::none_of(relations_.on_key(key), [&](OpId op) { return relations_.reads(op); }); });
+    for (const KeyId key : untested) {
+      for (const OpId op : relations_.on_key(key)) is_omitted_[index(op)] = true;
+    }
+    if (!untested.empty()) assumed_.untested = about_untested(untested);
+    for (const OpId op : all_operations(log_)) {
+      if (relations_.reads_other(op)) omit(op);  // it found some other value, which a missing write may always have left
+    }
+    return built();
+  }
+
+ private:
+  [[nodiscard]] bool returned_before_its_writes(OpId read) const {
+    const auto writers = relations_.writers(relations_.read_cell(read));
+    return log_.timed() && std::ranges::all_of(writers, [&](OpId write) { return relations_.before_in_real_time(read, write); });
+  }
+
+  /// A read that returned before its only write was called shows that another write had the same value.
+  [[nodiscard]] bool shows_repeats(KeyId key) const {
+    const auto shows_one = [&](OpId op) {
+      if (relations_.writes(op) && log_.value(op) == kNull) return true;
+      return observes_value(relations_, op) && !relations_.writers(relations_.read_cell(op)).empty() && returned_before_its_writes(op);
+    };
+    return !relations_.distinct(key) || std::ranges::any_of(relations_.on_key(key), shows_one);
+  }
+
+  [[nodiscard]] bool has_value_in_two_keys() const {
+    std::vector<ValueId> values;
+    for (const OpId op : all_operations(log_)) {
+      if (relations_.writes(op)) values.push_back(log_.value(op));
+    }
+    std::ranges::sort(values);
+    return std::ranges::adjacent_find(values) != values.end();
+  }
+
+  /// Unlike versions::of_read(), this includes the versions that are ambiguous in the log alone.
+  [[nodiscard]] std::optional<std::int64_t> version_seen_by(OpId op) const {
+    return log_.has_ambiguous_version(op)
+               ? log_.version(op).transform([&](std::int64_t own) { return own - (relations_.writes(op) ? 1 : 0); })
+               : versions::of_read(log_, op);
+  }
+  [[nodiscard]] bool found_nothing(OpId op) const { return log_.kind(op) == Kind::read && log_.value(op) == kNull; }
+
+  [[nodiscard]] bool has_versions(KeyId key) const {
+    const auto lacks_one = [&](OpId op) { return observes_value(relations_, op) && !version_seen_by(op) && !found_nothing(op); };
+    const auto has_one = [&](OpId op) { return observes_value(relations_, op) && version_seen_by(op); };
+    const auto operations = relations_.on_key(key);
+    return log_.header().version_order && std::ranges::none_of(operations, lacks_one) && std::ranges::any_of(operations, has_one);
+  }
+
+  [[nodiscard]] bool is_refused(OpId read) const { return refused_.contains({log_.key(read), value_seen_by(log_, read)}); }
+
+  void add_by_values(KeyId key) {
+    for (const OpId op : relations_.on_key(key)) {
+      if (observes_value(relations_, op) && has_no_writer(relations_, op) && !is_refused(op)) add_once_for(op);
+    }
+  }
+
+  /// Follows the key's states in the order of their versions. A read may have a higher version than the write that it saw.
+  void add_by_versions(KeyId key, bool repeats) {
+    enum class Event : std::uint8_t { update, read };
+    std::vector<std::tuple<std::int64_t, Event, OpId>> events;
+    for (const OpId op : relations_.on_key(key)) {
+      if (const auto version = versions::of_update(log_, op)) events.emplace_back(*version, Event::update, op);
+      if (!observes_value(relations_, op)) continue;
+      if (const auto version = version_seen_by(op))
+        events.emplace_back(*version, Event::read, op);
+      else if (repeats)
+        omit(op);  // it found nothing, perhaps after a missing delete
+    }
+    std::ranges::sort(events);
+    ValueId value = log_.initial(key);
+    std::optional<std::int64_t> logged;  // the version of the logged update that wrote `value`
+    bool has_assumed_source = false;
+    for (const auto& [version, event, op] : events) {
+      if (event == Event::update) {
+        value = log_.value(op), logged = version, has_assumed_source = false;
+        continue;
+      }
+      if (logged == version) continue;  // that update is its source, or else the store is wrong
+      const ValueId seen = value_seen_by(log_, op);
+      const bool is_explained = seen == value && (has_assumed_source || !repeats);
+      const bool may_be_missing = repeats || (seen != log_.initial(key) && !is_refused(op));
+      if (is_explained || !may_be_missing) continue;
+      const auto writers = relations_.writers(relations_.read_cell(op));
+      const bool has_unversioned_writer = std::ranges::any_of(writers, [&](OpId write) { return !versions::of_update(log_, write); });
+      if (repeats || !has_unversioned_writer) readers_.push_back(op);
+      value = seen, logged = std::nullopt, has_assumed_source = true;
+    }
+  }
+
+  /// Until the deadline, the missing writes may be in progress. After it, a read can see one until a logged write has replaced it.
+  void add_near_the_start(KeyId key) {
+    assumed_.may_repeat = true;
+    const Time slack = saturated_sum(log_.header().staleness.value_or(0), log_.header().clock_uncertainty);
+    const Time settled = saturated_sum(deadline_, slack);
+    Time replaced = kNever;
+    for (const OpId op : relations_.on_key(key)) {
+      const bool replaces = log_.timed() && relations_.writes(op) && !relations_.optional(op) && log_.call(op) > settled;
+      if (replaces) replaced = std::min(replaced, saturated_sum(log_.response(op), slack));
+    }
+    for (const OpId op : relations_.on_key(key)) {
+      if (!observes_value(relations_, op)) continue;
+      if (log_.timed() && log_.call(op) <= settled) {
+        readers_.push_back(op);
+      } else if (has_no_writer(relations_, op) || (log_.timed() && (log_.call(op) <= replaced || returned_before_its_writes(op)))) {
+        add_once_for(op);
+      }
+    }
+  }
+
+  void add_once_for(OpId read) {
+    const std::size_t cell = index(relations_.read_cell(read));
+    if (!has_assumed_write_[cell]) readers_.push_back(read);
+    has_assumed_write_[cell] = true;
+  }
+
+  void omit(OpId op) {
+    assumed_.omitted += is_omitted_[index(op)] ? 0 : 1;
+    is_omitted_[index(op)] = true;
+  }
+
+  [[nodiscard]] std::string about_untested(const std::vector<KeyId>& keys) const {
+    const Value& name = log_.key_name(keys.front());
+    const std::string which = name.is_null() ? "the key" : "the key " + name.to_json();
+    return which + (keys.size() > 1 ? ", one of " + std::to_string(keys.size()) + " such keys," : "") +
+           " has repeated values or deletes, so missing updates could explain any read of it. To test it, log the version of each read and "
+           "update, and add --version-order";
+  }
+
+  /// A write that is known to have ended needs a process of its own. Writes without a known outcome precede nothing, so they share one.
+  [[nodiscard]] Operation write_for(OpId read, std::size_t number, HistoryBuilder& builder) const {
+    const bool has_ended = partial_ == Partial::start && log_.timed();
+    const ValueId value = value_seen_by(log_, read);
+    return {.kind = value == kNull ? Kind::erase : Kind::write,
+            .status = has_ended ? Status::ok : Status::unknown,
+            .process = builder.process(Value(std::string(kAssumedProcess) + (has_ended ? " " + std::to_string(number) : "") + ")")),
+            .key = builder.key(log_.key_name(log_.key(read))),
+            .value = builder.value(log_.value_at(value)),
+            .call = first_call_,
+            .response = has_ended ? deadline_ : kNever};
+  }
+
+  /// A timed-out compare-and-set becomes a write, because the value that it expected may be missing too.
+  [[nodiscard]] Operation copy_of(OpId op, HistoryBuilder& builder) const {
+    Operation row = log_.at(op);
+    if (row.kind == Kind::cas && row.status == Status::unknown)
+      row.kind = row.value == kNull ? Kind::erase : Kind::write, row.expected = kNull;
+    row.process = builder.process(log_.process_name(row.process));
+    row.key = builder.key(log_.key_name(row.key));
+    row.value = builder.value(log_.value_at(row.value));
+    row.expected = builder.value(log_.value_at(row.expected));
+    if (row.node != kNoNode) row.node = builder.node(log_.node_name(row.node));
+    row.has_ambiguous_version = false;  // build() decides that again
+    return row;
+  }
+
+  /// The engines try the file's order first, so each assumed write goes where it most likely happened.
+  [[nodiscard]] History built() {
+    Header header = log_.header();
+    assumed_.writes = readers_.size();
+    header.partial = partial_;
+    header.assumed = assumed_;
+    HistoryBuilder builder(std::move(header));
+    builder.set_timed(log_.timed());
+    builder.reserve(log_.size() + readers_.size());
+    std::ranges::sort(readers_);
+    const std::vector<OpId> operations = all_operations(log_);
+    std::size_t first_free_id = 0, added = 0;
+    for (const OpId op : operations) first_free_id = std::max(first_free_id, index(log_.id_in_file(op)) + 1);
+    std::vector<OpId> ids;
+    for (const OpId op : operations) {
+      for (; added < readers_.size() && (partial_ == Partial::start || readers_[added] == op); ++added) {
+        builder.add(write_for(readers_[added], added + 1, builder));
+        ids.push_back(id_at<OpId>(first_free_id + added));
+      }
+      if (is_omitted_[index(op)]) continue;
+      builder.add(copy_of(op, builder));
+      ids.push_back(log_.id_in_file(op));
+    }
+    builder.set_ids_in_file(std::move(ids));
+    return std::move(builder).build().value();
+  }
+
+  const History& log_;
+  const BaseRelations relations_;
+  const Partial partial_;
+  const KeyValues refused_ = values_of_refused_updates(log_);
+  Time first_call_ = 0, deadline_ = 0;  // under `start`, the missing operations lie between them
+  std::vector<bool> is_omitted_;
+  std::vector<bool> has_assumed_write_ = std::vector<bool>(relations_.cell_count());
+  std::vector<OpId> readers_;  // for each assumed write, a read that needs it
+  Assumed assumed_;
+};
+
+}  // namespace
+
+std::string why_not_partial(const History& history) {
+  const bool is_supported = history.object() == Object::register_ && !history.transactional() && !history.has_scans();
+  return is_supported ? "" : "it supports only registers, without transactions or scans";
+}
+
+History with_assumed_writes(const History& log, Partial partial) {
+  CLIO_ASSERT(why_not_partial(log).empty() && (partial == Partial::start || partial == Partial::writes));
+  return Completion(log, partial).history();
+}
+
+OpId first_unwritten_read(const BaseRelations& relations) {
+  const History& log = relations.history();
+  std::optional<KeyValues> refused;
+  return first_operation(log, [&](OpId op) {
+    if (!observes_value(relations, op) || !has_no_writer(relations, op)) return false;
+    if (!refused) refused = values_of_refused_updates(log);
+    return !refused->contains({log.key(op), value_seen_by(log, op)});
+  });
+}
+
+Time longest_latency(const History& history) {
+  std::uint64_t longest = 0;
+  for (const OpId op : all_operations(history)) {
+    if (history.response(op) == kNever) continue;
+    longest = std::max(longest, static_cast<std::uint64_t>(history.response(op)) - static_cast<std::uint64_t>(history.call(op)));
+  }
+  return static_cast<Time>(std::min<std::uint64_t>(longest, kNever - 1));
+}
+
+}  // namespace clio

@@ -1,0 +1,78 @@
+// Tested by tests/apps/cli/partial_test.cpp.
+#include "src/analysis/judgement/partial_logs.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "adapters/format.hpp"
+#include "adapters/lint/unwritten_reads.hpp"
+#include "base/text/shell_word.hpp"
+#include "checker/history/parts.hpp"
+#include "checker/objects/small.hpp"
+#include "checker/wording/describe.hpp"
+#include "src/support/text/words.hpp"
+
+namespace clio {
+namespace {
+
+/// True if all reads without a write returned one value, and no read found its key empty. That value may then be the initial one.
+bool may_be_initial(const BaseRelations& relations, ValueId value) {
+  const History& log = relations.history();
+  const auto contradicts = [&](OpId op) {
+    if (!relations.reads(op) || relations.reads_other(op)) return false;
+    return relations.writers(relations.read_cell(op)).empty() && observed_value(log, op) != value;
+  };
+  return first_operation(log, contradicts) == kNoOp;
+}
+
+}  // namespace
+
+std::optional<History> completed_if_partial(const History& log) {
+  if (!is_declared_partial(log.header()) || log.header().assumed) return std::nullopt;
+  return with_assumed_writes(log, log.header().partial);
+}
+
+std::optional<InputError> question_about_missing_writes(const BaseRelations& relations) {
+  const History& log = relations.history();
+  const OpId read = log.header().partial == Partial::unsaid ? first_unwritten_read(relations) : kNoOp;
+  if (read == kNoOp) return std::nullopt;
+  const Value value = log.value_at(observed_value(log, read)), &key = log.key_name(log.key(read));
+  std::string text =
+      "found a read of " + describe(value) + (key.is_null() ? "" : " from the key " + describe(key)) + ", but no line writes that value.";
+  const auto offer = [&](const std::string& option) { text.append(kChoiceBegin).append(option); };
+  for (const LintFinding& finding : look_at_unwritten_reads(relations).findings) {
+    if (finding.rule == "number-and-text" || finding.rule == "similar-names") offer("If the log is wrong, correct it: " + finding.message);
+  }
+  if (may_be_initial(relations, observed_value(log, read)) && !value.is_object())
+    offer("If every key begins with that value, add --initial " + shell_quoted(value.to_json()));
+  offer("If the log begins in the middle of a run, add --partial start");
+  offer("If any line may be missing, add --partial writes");
+  offer("If the log has every write, add --complete");
+  return InputError{log.line(read), text};
+}
+
+History completed_in_doubt(const History& log, const InputError& question) {
+  const History completed = with_assumed_writes(log, Partial::writes);
+  Header header = completed.header();
+  header.assumed->untested = "it depends on whether writes are missing" +
+                             (question.line == 0 ? "" : ", as line " + std::to_string(question.line) + " suggests") +
+                             "; add --partial or --complete";
+  return copy_with_header(completed, all_operations(completed), std::move(header));
+}
+
+Warning warning_on_assumed_writes(const History& history) {
+  const Assumed& assumed = *history.header().assumed;
+  std::string text = "Clio assumed " + counted(assumed.writes, "write") + " that the log lacks";
+  if (history.header().partial == Partial::writes) {
+    text += ", and that no missing update deletes a key or repeats one of its values";
+  } else {
+    text += history.timed() ? ". It assumed that the missing operations took no longer than the slowest one in the log" : "";
+    text += assumed.may_repeat ? "" : ". The log shows no repeated value or delete, so it assumed that they have none either";
+  }
+  if (assumed.omitted != 0)
+    text += ". It did not check " + counted(assumed.omitted, "result") + " that a missing update could always explain";
+  return {"assumed-writes", text};
+}
+
+}  // namespace clio
