@@ -31,9 +31,7 @@ bool has_predicate(const History& history) {
   return history.has_scans() && first_operation(history, has_one) != kNoOp;
 }
 
-}  // namespace
-
-std::string not_applicable(const History& history, const Model& model) {
+std::string why_undefined(const History& history, const Model& model) {
   if (is_declared_partial(history.header()) && !history.header().assumed) return "the log is partial, and lacks its assumed writes";
   if (history.header().version_order) {
     if (history.object() != Object::register_ || history.has_scans())
@@ -65,6 +63,18 @@ std::string not_applicable(const History& history, const Model& model) {
                                    : std::string());
   }
   return {};
+}
+
+}  // namespace
+
+std::string not_applicable(const History& history, const Model& model) {
+  std::string why = why_undefined(history, model);
+  const bool is_causal = model == kCausalConvergent || model == kCausal || model == kWeakCausal || model == kPram;
+  if (why.empty() || !is_causal) return why;
+  for (const Model* other : {&kCausalConvergent, &kSequential, &kSerializable}) {
+    if (why_undefined(history, *other).empty()) return why + "; the closest model that applies is " + std::string(other->id);
+  }
+  return why;
 }
 
 }  // namespace clio
