@@ -61,6 +61,34 @@ constexpr std::array kNoRows{
     NoRow{"safe", "a read that does not overlap a write returns the latest value", &kRegular, nullptr},
 };
 
+/// Names from papers and products that Elle does not know. If both rows are the same, the name means that row.
+constexpr std::array kFromLiterature{
+    NoRow{" causal+ causalplus cc+ convergentcausal causalconvergence ", "causal consistency with convergence", &kCausalConvergent, &kCausalConvergent},
+    NoRow{" transactionalcausal tcc ", "causal convergence of transactions", &kCausalConvergent, &kCausalConvergent},
+    NoRow{" causalmemory ", "causal consistency without convergence", &kCausal, &kCausal},
+    NoRow{" external ", "strict serializability", &kStrictSerializable, &kStrictSerializable},
+    NoRow{" perkeysequential perobjectsequential ", "sequential consistency of each key", &kCache, &kCache},
+    NoRow{" osc orderedsequential ", "sequential consistency in which updates respect real time", &kLinearizable, &kSequential},
+    NoRow{" rsc regularsequential ", "sequential consistency in which all operations see the completed writes", &kLinearizable, &kSequential},
+    NoRow{" rtc realtimecausal ", "causal consistency in which the causal order respects real time", &kLinearizable, &kWeakCausal},
+    NoRow{" sec strongeventual ", "replicas that have received the same updates are equal", &kLinearizable, &kEventual},
+    NoRow{" tso totalstoreorder ", "a read may overtake the earlier writes of its process", &kSequential, &kCache},
+    NoRow{" session sessionguarantees ", "the four session guarantees together", &kCausal, &kReadYourWrites},
+    NoRow{" consistentprefix ", "a read sees a prefix of the writes", &kPrefix, nullptr},
+    NoRow{" psi ", "snapshot isolation without a single commit order", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
+};
+
+/// Ignores case, separators and a final "consistency".
+const NoRow* from_literature(std::string_view name) {
+  std::string word;
+  for (const char c : name) {
+    if (c != '-' && c != '_' && c != ' ') word += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  }
+  word = " " + word.substr(0, word.find("consisten", 1)) + " ";
+  const auto found = std::ranges::find_if(kFromLiterature, [&](const NoRow& row) { return row.name.contains(word); });
+  return found == kFromLiterature.end() ? nullptr : &*found;
+}
+
 bool same(std::string_view a, std::string_view b) {
   const auto small = [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; };
   return std::equal(a.begin(), a.end(), b.begin(), b.end(), [&](char x, char y) { return small(x) == small(y); });
@@ -93,8 +121,11 @@ std::string nearest_models(std::string_view name) {
            (same(name, "strict") ? "; for replicas, see -m strict-consistency" : "");
   }
   if (same(name, "strict-consistency")) name = "strict";
-  const auto found = std::find_if(kNoRows.begin(), kNoRows.end(), [&](const NoRow& row) { return same(row.name, name); });
-  if (found == kNoRows.end()) return {};
+  const auto of_elle = std::ranges::find_if(kNoRows, [&](const NoRow& row) { return same(row.name, name); });
+  const NoRow* const found = of_elle != kNoRows.end() ? &*of_elle : from_literature(name);
+  if (found == nullptr) return {};
+  if (found->stronger == found->weaker)
+    return "Clio calls \"" + std::string(name) + "\" (" + std::string(found->meaning) + ") by another name; use -m " + std::string(found->stronger->id);
   if (found->stronger == &kEventual) return "Clio has no model \"" + std::string(name) + "\"; use -m eventual";
   std::string text = "Clio has no model \"" + std::string(name) + "\" (" + std::string(found->meaning) + "); the closest you can check is ";
   if (found->stronger != nullptr) text += std::string(found->stronger->id) + ", which is at least as strong";

@@ -13,6 +13,7 @@
 #include "adapters/load/folder_contents.hpp"
 #include "adapters/formats/csv/csv.hpp"
 #include "base/json/strict_json.hpp"
+#include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "checker/models/aliases.hpp"
 #include "checker/platform/platform.hpp"
@@ -44,6 +45,17 @@ std::vector<std::string_view> ids_of(const Items& items, const IdOf& id_of) {
   return ids;
 }
 
+/// True if `asked` is probably not a misspelling of `known`: it adds or replaces a word, as causal-serializable does, or it is another acronym.
+bool may_be_another_model(std::string_view asked, std::string_view known) {
+  const std::string word = names::plain_word(asked), other = names::plain_word(known);
+  if (word.size() <= 3) return !other.starts_with(word);
+  const auto separators = [](std::string_view name) {
+    return std::ranges::count_if(name.substr(0, name.find_last_not_of("-_ ") + 1), [](char c) { return std::string_view("-_ +").contains(c); });
+  };
+  if (separators(asked) > 0 && word.front() != other.front() && !other.contains(word)) return true;
+  return separators(asked) > separators(known) && word.contains(other);
+}
+
 /// What to say of a name that is neither a model nor another name of one.
 std::string instead_of_model(const std::string& name) {
   if (const std::string known = nearest_models(name); !known.empty()) return known;
@@ -56,8 +68,9 @@ std::string instead_of_model(const std::string& name) {
   std::vector<std::string_view> names = ids;
   for (const Alias& alias : aliases()) names.push_back(alias.name);
   for (const NoRow& row : models_without_row()) names.push_back(row.name);
+  std::erase_if(names, [&](std::string_view known) { return may_be_another_model(asked, known); });
   if (const std::string hint = did_you_mean(asked, names); !hint.empty()) return unknown + hint;
-  return unknown + expected_word(asked, ids);
+  return unknown + "expected " + listed(ids, "or");
 }
 
 /// What to say of a name that is no format's. It may be an extension, a typing error, or the tool that writes the format.
