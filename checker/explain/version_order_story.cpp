@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/engines/transactional/accesses.hpp"
+#include "checker/explain/explain.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/models/declared_versions.hpp"

@@ -62,7 +62,9 @@ Story story_of_case(const Core& core, Contradiction contradiction, OpId suspect,
   contradiction.cases = 1;
   contradiction.others.clear();
   const bool by_versions = at.spans() != nullptr && versions::orders_writes(core.model()) && contradiction.other.empty();
-  const std::optional<Headline> of_versions = by_versions ? headline_by_versions(story.cycle, words.with_keys()) : std::nullopt;
+  const bool is_plain = story.anomaly == Anomaly::non_monotonic_read && story.shown.size() <= 4;  // two reads and their updates
+  const std::optional<Headline> of_versions =
+      by_versions && !is_plain ? headline_by_versions(story.cycle, words.with_keys()) : std::nullopt;
   const Headline headline = of_versions ? *of_versions : headline_of(at, contradiction, words.with_keys(), suspect);
   story.explanation = headline.text + ".";
   story.blamed = headline.blamed;
