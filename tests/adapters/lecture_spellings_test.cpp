@@ -171,6 +171,13 @@ TEST(LectureSpellings, WordsAreValuesIfNoOperationHasAKey) {
   EXPECT_NE(spelled_operations("A: enq(q,a) deq(q)").find("other operations have a key"), std::string::npos);
 }
 
+TEST(LectureSpellings, AnOperationWithoutAKeyIsRejectedBesideOthersWithOne) {
+  for (const char* text : {"A: write(v, 4)\nB: read() -> 4 read() -> 4", "A: W(v)4\nB: R()4", "A: W()4\nB: R(v)4",
+                           "A: v.write(4) v.read()=4 read()=4", "A: enq(q,a) deq():a", "A: [W(v)4 R()4]"})
+    EXPECT_TRUE(spelled_operations(text).contains("expected a key in every")) << text << spelled_operations(text);
+  EXPECT_EQ(spelled_operations("A: W()4 R()4 W(v)5"), "A W()4; A R()4; A W(v)5");
+}
+
 TEST(LectureSpellings, AValueThatLooksLikeALineOrAnEmptyQueueSurvivesWriting) {
   for (const char* text : {"A: W(x)\"a___\"", "# object: queue\nA: Q(q)\"empty\""}) {
     std::ostringstream out;
