@@ -421,7 +421,8 @@ class Investigation {
       (void)write_native(copy_with_header(*history_, core_, std::move(header)), core, lossy);
       kept_.evidence.write(kept_.folder + "/core.jsonl", core.view());
     } else if (!failure_.core.empty()) {
-      const std::string header = "# name: the core of " + printable(case_.name()) + ", seed " + std::to_string(run_.seed) + "\n# expect: " + std::string(about_->id) + "=no\n";
+      std::string header = "# name: the core of " + printable(case_.name()) + ", seed " + std::to_string(run_.seed) + "\n# expect: " + std::string(about_->id) + "=no\n";
+      if (history_ && history_->object() != Object::register_) header += "# object: " + printable(object_name(history_->header())) + "\n";
       kept_.evidence.write(kept_.folder + "/core.history", header + failure_.core);
     }
     write_script_and_verdicts(kept_, about_);

@@ -127,6 +127,11 @@ TEST_F(AsynchronousGate, ACommandKeepsABoundInTheUnitOfItsHistory) {
   EXPECT_EQ(exit_status_of(gate(writing(kNeverSeen) + R"("keeps": ["bounded-staleness"], "staleness": "9s")", 1)), ExitStatus::unusable);
 }
 
+TEST_F(AsynchronousGate, TheCoreOfAListCanBeCheckedAgain) {
+  const char* const history = "process,op,key,value,call,return\n1,append,x,1,0,1\n2,read,x,[],5,6\n";
+  expect_evidence(gate(writing(history) + R"("keeps": ["linearizable"])", 1), kLinearizable);
+}
+
 TEST_F(AsynchronousGate, TheCoreOfAStaleReadKeepsItsTexts) {
   const std::string history = "process,op,key,value,call,return\n1,write,x,old,1,2\n1,write,x,new,3,4\n2,read,x,old,20,21\n";
   const GateResult result = gate(writing(history) + R"("keeps": ["bounded-staleness"], "staleness": 5)", 1);
