@@ -125,10 +125,11 @@ struct Unit {
   std::string_view word;
   int power;
 };
-constexpr std::array<Unit, 21> kUnits{
-    {{"seconds", 0}, {"second", 0},  {"secs", 0},    {"sec", 0},          {"s", 0},           {"milliseconds", 3}, {"millisecond", 3},
-     {"millis", 3},  {"msec", 3},    {"ms", 3},      {"microseconds", 6}, {"microsecond", 6}, {"micros", 6},       {"usec", 6},
-     {"us", 6},      {"\u00b5s", 6}, {"\u03bcs", 6}, {"nanoseconds", 9},  {"nanosecond", 9},  {"nanos", 9},        {"ns", 9}}};
+constexpr std::array<Unit, 22> kUnits{{{"seconds", 0},      {"second", 0},      {"secs", 0},        {"sec", 0},        {"s", 0},
+                                       {"milliseconds", 3}, {"millisecond", 3}, {"millis", 3},      {"msec", 3},       {"ms", 3},
+                                       {"microseconds", 6}, {"microsecond", 6}, {"micros", 6},      {"usec", 6},       {"us", 6},
+                                       {"\u00b5s", 6},      {"\u03bcs", 6},     {"nanoseconds", 9}, {"nanosecond", 9}, {"nanos", 9},
+                                       {"nano", 9},         {"ns", 9}}};
 
 bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || static_cast<unsigned char>(c) >= 0x80; }
 
@@ -297,7 +298,7 @@ void Names::add(Mapping<Meaning>& mapping, const std::string& clio, const std::v
   }
 }
 
-Names::Names(const ReadOptions& options) : object_(options.object) {
+Names::Names(const ReadOptions& options, Meanings meanings) : meanings_(std::move(meanings)), object_(options.object) {
   for (const auto& [clio, text] : options.columns) {
     const std::vector<std::string_view> lines = lines_of(text);
     const std::vector<std::string> words(lines.begin(), lines.end());
@@ -350,6 +351,7 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
 std::optional<Field> Names::field(std::string_view word) const {
   constexpr std::size_t kLongest = 200;  // bytes: no known name comes near, and text without end is looked at once
   if (const Field* mapped = find(fields_, word)) return *mapped;
+  if (const auto defined = meanings_.find(word); defined != meanings_.end()) return defined->second;
   if (word.size() > kLongest || is_member(word) || find(parts_of_scans_, word) != nullptr) return std::nullopt;
   if (const auto half = half_width(word)) return field(*half);
   const std::string whole = plain_word(word);

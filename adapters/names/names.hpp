@@ -77,6 +77,9 @@ enum class Level : std::uint8_t { harmless, warning, serious };
 /// example, "Start-Time" and "start_time" both become "starttime".
 [[nodiscard]] std::string plain_word(std::string_view word);
 
+/// The meanings of column names that a file format defines, such as startTimeUnixNano in OpenTelemetry's spans.
+using Meanings = std::map<std::string, Field, std::less<>>;
+
 /// Translates the column names, operation names and outcomes in a user's file into Clio's terms. The user's mapping (--columns, stored in
 /// ReadOptions::columns) takes precedence. Other names are recognised, in any letter case, if they are well known and unambiguous.
 ///
@@ -90,7 +93,9 @@ enum class Level : std::uint8_t { harmless, warning, serious };
 /// names that repeat.
 class Names {
  public:
-  explicit Names(const ReadOptions& options);
+  /// `meanings` take precedence over the well-known names, but not over the user's mapping.
+  explicit Names(const ReadOptions& options, Meanings meanings = {});
+  [[nodiscard]] const Meanings& meanings() const { return meanings_; }
 
   /// Returns an error message if the mapping is invalid, and otherwise an empty string. A mapping is invalid if it uses a name that Clio
   /// does not define, or if it maps the same value in the file to two different operations or outcomes.
@@ -151,6 +156,7 @@ class Names {
 
   /// The field that each column is mapped to. If a column is mapped to two fields, such as call and return, only the first is stored.
   Mapping<Field> fields_;
+  Meanings meanings_;
   std::array<std::vector<std::string>, kFields> columns_;
   Mapping<int> units_;
   Mapping<Kind> operations_;

@@ -152,6 +152,7 @@ std::string TableReader::read_result_outcome(const Operation& row, std::optional
 
 std::string TableReader::read_outcome(Operation& row) {
   ruled_answer_.reset();
+  const std::size_t earlier_errors = errors_said_;
   if (given(Field::status)) {
     const Cell& text = cell(Field::status);
     const std::optional<Outcome> said =
@@ -175,6 +176,7 @@ std::string TableReader::read_outcome(Operation& row) {
     by_text = by_text || !columns_[column].levels;
     if (std::string wrong = read_error(row, column); !wrong.empty()) return wrong;
   }
+  errors_said_ = std::min(errors_said_, earlier_errors + 1);  // several columns may report the same error
   for (const WordRule* rule : said_) obey(*rule, row);
   if (row.status != Status::ok && reads(row.kind)) look_for_nothing_found(row);
   if (row.status != Status::ok || ruled_answer_) return {};

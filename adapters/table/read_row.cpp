@@ -31,7 +31,8 @@ std::string TableReader::read_row() {
     if (rows_left_out_++ == 0) first_left_out_ = line_;
     std::string text;
     for (std::size_t c = 0; c < cells_.size(); ++c) {
-      if (!cells_[c].text.empty()) text += columns_[c].name + "=" + std::string(cells_[c].text) + " ";
+      if (!cells_[c].text.empty() && !names_.meanings().contains(columns_[c].name))
+        text += columns_[c].name + "=" + std::string(cells_[c].text) + " ";
     }
     skipped_.add(line_, text);
     return {};
@@ -73,18 +74,22 @@ void TableReader::separate_ties(Operation& row) {
   if (number > 1) row.process = builder_.process(Value(std::string(cell(Field::process).text) + "#" + std::to_string(number)));
 }
 
-/// Whether the row has nothing of an operation, such as a program's other messages in its log.
+/// True if the row is not an operation, like the other messages in a program's log. Times do not count, because messages have them too.
 bool TableReader::says_nothing() const {
   if (given(Field::op) && !columns_.events()) return false;
   if (given(Field::type)) {
     const std::vector<std::string>& ignored = names_.columns_of(Field::ignore);
     if (std::ranges::contains(ignored, cell(Field::type).text)) return !given(Field::op);
   }
-  for (const Field field : {Field::op, Field::key, Field::value, Field::result, Field::call, Field::response}) {
-    if (given(field)) return false;
+  if (given(Field::op)) return false;
+  const bool has_data = given(Field::value) || given(Field::result);
+  const bool lacks_op = cell(Field::op).type == Cell::Type::missing && !given(Field::type);
+  if (given(Field::key) || has_data) {  // a message may share one such field with the operations
+    const auto is_operation = [&](const Cell& one) { return !one.text.empty() && names_.operation(one.text); };
+    return lacks_op && !given(Field::process) && !(given(Field::key) && has_data) && std::ranges::none_of(cells_, is_operation);
   }
-  // A line of a log may name a client and say something else of it. An empty cell for the operation is a fault.
-  return !given(Field::process) || (cell(Field::op).type == Cell::Type::missing && !given(Field::type) && !given(Field::status));
+  // A message may name a client. With a status it may also be a response, unless each operation has its own return time.
+  return !given(Field::process) || (lacks_op && (!given(Field::status) || (timed_ && !columns_.events())));
 }
 
 /// Compares the spellings of the process and the key, and of all that a user's object is given, with those in other rows.

@@ -290,7 +290,8 @@ std::string TableReader::join_places() {
   const std::size_t process = columns_.of(Field::process);
   std::vector<std::size_t> places;
   for (std::size_t c = 0; c < columns_.count(); ++c) {
-    if (!columns_[c].used && columns_[c].words.size() > 1 && names::names_a_place(columns_[c].name)) places.push_back(c);
+    const bool is_place = names::names_a_place(columns_[c].name) || source_.origins.contains(columns_[c].name);
+    if (!columns_[c].used && columns_[c].words.size() > 1 && is_place) places.push_back(c);
   }
   if (places.empty() || names_.maps_field(columns_[process].name)) return {};
   std::vector<std::map<std::string, std::string, std::less<>>> first(places.size());  // where a process was first
@@ -330,7 +331,8 @@ std::string TableReader::look_at_times() {
   source_.restart();
   while (next_row()) {
     for (const Field field : fields) {
-      if (source_.fault().empty() && given(field)) times_.look(cell(field).text, spans_ ? std::nullopt : columns_[field].unit);
+      if (source_.fault().empty() && given(field) && !says_nothing())
+        times_.look(cell(field).text, spans_ ? std::nullopt : columns_[field].unit);
     }
   }
   if (std::string wrong = spans_ ? look_at_durations() : std::string(); !wrong.empty()) return wrong;
@@ -622,7 +624,7 @@ void TableReader::write_notes() {
 
 HistoryOrErrors read_table(Source& source, const ReadOptions& options, Header header, bool object_known) {
   if (options.joined_rows != nullptr && options.joined_rows->is_sampling()) {
-    options.joined_rows->add(source, Names(options));
+    options.joined_rows->add(source, Names(options, source.meanings));
     return HistoryBuilder().build();
   }
   const auto reader = std::make_shared<TableReader>(source, options, std::move(header), object_known);

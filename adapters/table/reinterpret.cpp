@@ -65,7 +65,7 @@ bool TableReader::prepare_to_reinterpret(const History& history) {
 /// Forgets everything that was derived from the previous mapping.
 void TableReader::use_options(ReadOptions options) {
   options_ = std::move(options);
-  names_ = Names(options_);
+  names_ = Names(options_, names_.meanings());
   outcomes_ = statuses_ = {};
   for (OtherColumn& other : other_columns_) other.facts = {};
   said_.clear();

@@ -2,11 +2,13 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "adapters/format.hpp"
+#include "adapters/names/names.hpp"
 
 namespace clio::table {
 
@@ -58,6 +60,9 @@ class Source {
 
   /// The lines that are not rows, with their line numbers. The reader rejects the file if one of them may be an operation.
   std::vector<std::pair<std::size_t, std::string_view>> skipped;
+  names::Meanings meanings;
+  /// The columns that describe the program that logged a row. Equal thread ids in different programs may be different clients.
+  std::set<std::string> origins;
 };
 
 /// Reads a history from rows. Each row is an operation or an event (an invocation or a completion). The meaning of a column comes from the

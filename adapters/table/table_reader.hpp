@@ -68,7 +68,7 @@ class TableReader {
       : source_(source),
         options_(options),
         object_known_(object_known),
-        names_(options),
+        names_(options, source.meanings),
         columns_(options_, names_),
         spellings_(options_, names_, columns_),
         builder_(std::move(header)) {

@@ -12,6 +12,7 @@
 #include "adapters/formats/json/json.hpp"
 #include "adapters/formats/json/printed.hpp"
 #include "adapters/formats/json/read_pairs.hpp"
+#include "adapters/formats/json/read_spans.hpp"
 #include "adapters/formats/native/line.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/load/refused.hpp"
@@ -455,6 +456,7 @@ std::vector<InputError> describe(const JsonSource& source, Header& header, bool&
 
 HistoryOrErrors read_json(std::string_view text, const ReadOptions& options) {
   if (std::optional<InputError> error = not_utf8(text)) return Unexpected(std::vector<InputError>{*std::move(error)});
+  if (is_otlp(text)) return read_spans(text, options);
   if (notation_of_log(text, Names(options)) == LogNotation::pairs) return read_pairs(text, options);
   const std::optional<Printed> printed = json_of_printed(text);
   if (printed && printed->first_pairs != 0)
@@ -489,6 +491,7 @@ JsonNames names_in_json(std::string_view text) {
   static const Names names({});
   while (text.starts_with("//"))
     text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);  // the reader says that it is a comment
+  if (is_otlp(text)) return JsonNames::operations;
   JsonCursor cursor(text);
   const bool array = cursor.take('[');
   if (array && cursor.next() != '{') return std::string_view("[]\"0123456789").contains(cursor.next()) ? JsonNames::own : JsonNames::none;
