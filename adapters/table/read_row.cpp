@@ -150,6 +150,16 @@ std::string TableReader::ask_what_words_mean(Field field) const {
                 std::string(options_.is_for_a_gate ? R"(set the subject's "object": "FILE.lua")" : "pass --object FILE.lua"));
 }
 
+/// True for an operation cell such as "write(x, 7)", or "SET x 7" in a table without keys.
+bool TableReader::has_arguments_in(std::string_view operation) const {
+  const std::vector<std::string_view> words = words_in_line(operation);
+  const auto is_operation = [&](std::string_view word) { return names_.operation(word) || !names::hinted_operation(word).empty(); };
+  if (words.size() < 2 || !names::hinted_operation(operation).empty()) return false;
+  const bool has_key = columns_.has(Field::key), has_data = given(Field::value);
+  if (operation.contains('(')) return !has_key || (!has_data && std::ranges::any_of(words, is_operation));
+  return !has_key && !has_data && is_operation(words.front());
+}
+
 std::string TableReader::read_kind(Operation& row) {
   const std::string_view word = cell(Field::op).text;
   if (word.empty()) return "found an empty operation name; expected read, write, cas, delete or an operation of another object type";
@@ -162,6 +172,10 @@ std::string TableReader::read_kind(Operation& row) {
     return "found " + shown(word) +
            ", but Clio does not support savepoints; remove the savepoint rows and the statements that were rolled back";
   }
+  if (!kind && has_arguments_in(word))
+    return "found " + shown(word) + " in the column " + shown(columns_[Field::op].name) +
+           ", which looks like an operation with its arguments; expected only its name. Split it into separate columns, such as op, key "
+           "and value";
   if (!kind && calls_)
     return unknown_operation(*options_.object, word) +
            offer(options_, {{"it does not read or write data", {{"ignore", std::string(word)}}}});

@@ -17,6 +17,7 @@
 #include "adapters/load/moved_times.hpp"
 #include "adapters/load/rereading.hpp"
 #include "adapters/load/unrecognised.hpp"
+#include "adapters/names/hints.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/table_reader.hpp"
@@ -542,10 +543,33 @@ void TableReader::look_at_object() {
                                              {"the object is a stack", {{"push", "push"}, {"pop", "pop"}}}})});
 }
 
+/// If one of the ignored columns may name the node that responded, moves it from `ignored` into a note of its own.
+void TableReader::suggest_node_column(std::vector<std::size_t>& ignored) {
+  const auto found = std::ranges::find_if(ignored, [&](std::size_t c) {
+    const Column& column = columns_[c];
+    const bool is_of_client = names::plain_word(column.name).starts_with("client") || source_.origins.contains(column.name);
+    const bool has_names = !column.arrays && std::ranges::none_of(column.words, [](const std::string& word) { return word[0] == '{'; });
+    return has_names && !is_of_client && (names::names_a_place(column.name) || names::hints_at(column.name, Field::node));
+  });
+  if (columns_.has(Field::node) || found == ignored.end()) return;
+  const std::string& name = columns_[*found].name;
+  const std::string what = "the column " + shown(name) + " was ignored; if it is the node that responded, add ";
+  const std::string option = columns_option(options_, {{"node", name}});
+  add_note(builder_.header(),
+           {"unmapped-nodes", what + option + " to see the causes of stale reads. Otherwise map " + typed("ignore", name), what + option});
+  ignored.erase(found);
+}
+
 void TableReader::write_notes() {
   Header& header = builder_.header();
   std::vector<std::size_t> left_out = unknown_;
+  for (std::size_t c = 0; c < columns_.count(); ++c) {
+    const Column& column = columns_[c];
+    const bool is_needless = names_.field(column.name) == Field::ignore || names_.field(column.name) == Field::duration;
+    if (is_needless && column.filled != 0 && !column.levels && !names_.maps_field(column.name)) left_out.push_back(c);
+  }
   std::erase_if(left_out, [&](std::size_t c) { return columns_[c].used || columns_.says_the_same_everywhere(c); });
+  suggest_node_column(left_out);
   if (!left_out.empty()) {
     const bool one = left_out.size() == 1;
     const std::string& first = columns_[left_out.front()].name;

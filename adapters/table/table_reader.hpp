@@ -155,6 +155,7 @@ class TableReader {
   std::string finish_event(std::size_t position, const Operation& event);
   std::string read_ending(Operation& row);
   std::string read_response(Operation& row);
+  [[nodiscard]] bool has_arguments_in(std::string_view operation) const;
   std::string read_kind(Operation& row);
   std::string read_times(Operation& row);
   std::string read_span(Operation& row);
@@ -223,6 +224,7 @@ class TableReader {
   void report_doubts();
   [[nodiscard]] std::string way_on(std::size_t line);
   void write_notes();
+  void suggest_node_column(std::vector<std::size_t>& ignored);
   void suggest_version_column(const std::vector<std::size_t>& ignored);
   void note_meaning(const std::string& clio, std::string_view word);
   [[nodiscard]] std::string read_as() const;
