@@ -29,7 +29,7 @@ add_custom_command(OUTPUT ${clio_shipped}
 add_custom_target(clio_shipped_objects DEPENDS ${clio_shipped})
 
 clio_tiered_library(clio_adapters SOURCES ${clio_adapters_sources}
-  HOT lint/lint load/lines unwritten_reads edn/lexer events/pairing "json/(fast_json|json_cursor|read_json)" "text/(encoding|line_cursor|utf8)"
+  HOT lint/lint load/lines fitting_order unwritten_reads edn/lexer events/pairing "json/(fast_json|json_cursor|read_json)" "text/(encoding|line_cursor|utf8)"
       "table/(cells|columns|read_outcome|read_row|read_row_times|read_table|read_values|read_words|reinterpret|times)"
       read_columnar "csv/(csv_rows|read_csv)" elle/transactions "jepsen/(jepsen_history|plain_event)" read_recording
       "native/(fast_call_line|fast_line|line|native_reader|plain_line)" "plume/(plume_line|read_plume)" "lua_(machine|values|variables)"

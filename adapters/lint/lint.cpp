@@ -16,6 +16,7 @@
 #include "adapters/lint/gaps.hpp"
 #include "adapters/lint/lint_tally.hpp"
 #include "adapters/lint/locks.hpp"
+#include "adapters/load/single_times.hpp"
 #include "adapters/lint/missing_answers.hpp"
 #include "base/text/blanks.hpp"
 #include "base/text/look_alike.hpp"
@@ -367,7 +368,7 @@ void Linter::look_at_sessions() {
                "): a process's operations are ordered by call time, not by line; were times recorded by several clocks?",
            subject + " out of time order within a process; are there several clocks?");
   }
-  if (touching.count != 0 && clocked_) {
+  if (touching.count != 0 && clocked_ && find_note(history_.header(), kSingleTimeNote) == nullptr) {
     const Time uncertainty = history_.header().clock_uncertainty;
     const std::string subject = counted(touching.count, "operation is", "operations are");
     report("touching-operations", touching,

@@ -7,6 +7,7 @@
 #include "adapters/lint.hpp"
 #include "adapters/load/moved_times.hpp"
 #include "adapters/load/partial_logs.hpp"
+#include "adapters/load/single_times.hpp"
 #include "adapters/versions/declared_versions.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
@@ -102,10 +103,12 @@ History with_reader_note(const History& history, Warning note) {
 }
 
 HistoryOrErrors with_asked_durations(History history, const Format* format, const ReadOptions& options) {
-  HistoryOrErrors timed = with_declared_gaps(std::move(history), format, options);
-  if (timed) timed = with_durations(*std::move(timed), format, options);
-  if (!timed) return timed;
-  return with_declared_versions(*std::move(timed), options);
+  return with_request_bounds(std::move(history), options, [&](History bounded) {
+    HistoryOrErrors timed = with_declared_gaps(std::move(bounded), format, options);
+    if (timed) timed = with_durations(*std::move(timed), format, options);
+    if (!timed) return timed;
+    return with_declared_versions(*std::move(timed), options);
+  });
 }
 
 }  // namespace clio

@@ -10,6 +10,7 @@
 
 #include "adapters/formats/native/call_line.hpp"
 #include "adapters/lint/locks.hpp"
+#include "adapters/load/version_question.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/table/advice.hpp"
 #include "checker/history/parts.hpp"
@@ -163,7 +164,9 @@ class Questioner {
 }  // namespace
 
 std::optional<InputError> question_about_assumptions(const Loaded& loaded, const ReadOptions& options, const ReadAgain& read) {
-  return options.asked ? Questioner(loaded, options, read).first_question() : std::nullopt;
+  if (!options.asked) return std::nullopt;
+  if (std::optional<InputError> question = Questioner(loaded, options, read).first_question()) return question;
+  return question_about_versions(loaded, options);
 }
 
 LoadedOrErrors with_mapped_commits(LoadedOrErrors loaded, const ReadOptions& options) {

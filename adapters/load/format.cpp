@@ -287,7 +287,8 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
     const bool headed = text.substr(0, kBeginningBytes).find("\"clio\"") != std::string_view::npos;
     if (!given && !format) format = format_named("csv");
     else if (!given && format == &kFormats.front() && !headed) format = format_named("json");
-    if (!format->takes_columns) return whole_file("--columns applies only to tables, JSON and Jepsen histories; this file is " + std::string(format->title) + ", whose field names are fixed");
+    const bool only_declines_versions = options.columns == decltype(options.columns){{"ignore", "version"}};
+    if (!format->takes_columns && !only_declines_versions) return whole_file("--columns applies only to tables, JSON and Jepsen histories; this file is " + std::string(format->title) + ", whose field names are fixed");
     if (options.columns.contains("final") && !options.object && format->id != "csv" && format->id != "json") return whole_file("--columns final=... applies only to tables; in this format, mark a read with :final? true");
     if (format->id != "csv" && format->id != "json" && names::Names(options).has_rules()) return whole_file("--columns entries such as no=WORD and cas.value=COLUMN apply only to tables (formats csv and json); this file is " + std::string(format->title));
   }

@@ -32,4 +32,6 @@ UserCommand command_for_input(const ReadOptions& options, std::string_view input
   return command;
 }
 
+bool is_for_check_command(const ReadOptions& options) { return options.asked && options.command && options.command->name == "check"; }
+
 }  // namespace clio

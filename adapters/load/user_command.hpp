@@ -29,4 +29,7 @@ struct UserCommand {
 /// Returns the user's command with `input` in place of the file that is being read. Without such a command, returns `clio check INPUT`.
 [[nodiscard]] UserCommand command_for_input(const ReadOptions& options, std::string_view input);
 
+/// True if the history is read for `clio check`, whose user can answer a question with any option.
+[[nodiscard]] bool is_for_check_command(const ReadOptions& options);
+
 }  // namespace clio

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "adapters/load/single_times.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table_reader.hpp"
 
@@ -49,7 +50,7 @@ std::string TableReader::read_span(Operation& row) {
 
 std::string TableReader::read_times(Operation& row) {
   row.status = Status::ok;
-  if (point_) return read_point();
+  if (point_) return read_point(row);
   if (spans_) return read_span(row);
   if (!timed_) return {};
   const auto call = time(Field::call);
@@ -71,12 +72,38 @@ std::string TableReader::read_times(Operation& row) {
   return {};
 }
 
-/// A single timestamp does not define a real-time order. The rows must still be sorted by it, because their order is the session order.
-std::string TableReader::read_point() {
-  if (!given(*point_)) return {};
+/// True if the history gets times from the only time column. Precondition: point_ is set.
+bool TableReader::uses_single_time() const {
+  if (options_.doubts == nullptr) return false;  // a bare reader, whose caller does not call with_request_bounds()
+  if (columns_[*point_].filled < columns_[Field::op].filled) return false;
+  if (point_ == Field::time) return !columns_.has(Field::duration) && may_try_both_times(options_);
+  if (!names_.columns_of(*point_).empty()) return true;
+  const auto may_have_returns = [&](std::size_t c) { return !columns_[c].words.empty() && Times().look(columns_[c].words.front()); };
+  return std::ranges::none_of(unknown_, may_have_returns);
+}
+
+void TableReader::note_single_time() {
+  if (builder_.size() == 0) return;
+  const std::string& name = columns_[*point_].name;
+  if (timed_) {
+    const SingleTime known = point_ == Field::call ? SingleTime::call : SingleTime::response;
+    return mark_single_time(builder_.header(), point_ == Field::time ? SingleTime::either : known, name);
+  }
+  std::string advice = "if it is the return time, add " + columns_option(options_, {{"return", name}}) + " (if the call time, map call)";
+  if (point_ == Field::call) advice = "map the return times with " + columns_option(options_, {{"call", name}, {"return", "COLUMN"}});
+  if (columns_[*point_].filled < columns_[Field::op].filled) advice = "log the time of every request";
+  add_note(builder_.header(),
+           {"no-time-columns", "the column " + shown(name) + " has only one time per operation, so real time is ignored: " + advice,
+            "real time is ignored; " + advice});
+}
+
+/// The rows must be sorted by a single timestamp, because their order is the session order.
+std::string TableReader::read_point(Operation& row) {
+  if (!timed_ && !given(*point_)) return {};
   const auto now = time(*point_);
-  if (!now)
+  if (!now || *now == kNever)
     return "found the time " + shown(cell(*point_).text) + "; expected a number or a date with a time of day, such as 2024-05-31T12:00:00Z";
+  if (timed_) row.call = row.response = *now;
   Value process;
   if (!read_name(cell(Field::process), process).empty()) return {};
   const std::size_t slot = index(builder_.process(process));

@@ -157,16 +157,12 @@ std::string TableReader::prepare() {
            "; Clio supports transactions only in tables with one row per operation";
   }
   spans_ = !columns_.events() && columns_.has(Field::duration) && columns_.has(Field::call) != columns_.has(Field::response);
-  if (columns_.has(Field::response) && !columns_.has(Field::call) && !columns_.events() && !spans_) {
-    if (!names_.columns_of(Field::response).empty()) {
-      return "found return times in the column " + shown(columns_[Field::response].name) +
-             ", but neither call times nor durations; map one of them, as in call=COLUMN or duration_ms=COLUMN. "
-             "If you remove " +
-             typed("return", columns_[Field::response].name) + ", Clio checks only the models that do not need real time";
-    }
-    return "found a column " + shown(columns_[Field::response].name) +
-           " but no column for the call time; expected both a call time and a return time, or neither." +
-           offer(options_, {{"the column contains results, not times", {{"result", columns_[Field::response].name}}}});
+  const bool has_only_returns = columns_.has(Field::response) && !columns_.has(Field::call) && !columns_.events() && !spans_;
+  if (has_only_returns && names_.columns_of(Field::response).empty()) {
+    const std::string& name = columns_[Field::response].name;
+    return "found a column " + shown(name) + " but no column for the call time." +
+           offer(options_, {{"the column contains results, not times", {{"result", name}}},
+                            {"it contains the only time of each request", {{"return", name}}}});
   }
   if (columns_.events()) {
     timed_ = true;
@@ -175,8 +171,11 @@ std::string TableReader::prepare() {
     timed_ = spans_ || (columns_.has(Field::call) && columns_.has(Field::response));
     if (!timed_ && columns_.has(Field::call))
       point_ = Field::call;
+    else if (has_only_returns)
+      point_ = Field::response;
     else if (!timed_ && columns_.has(Field::time))
       point_ = Field::time;
+    if (point_) timed_ = uses_single_time();
   }
   builder_.set_timed(timed_);
   if (std::string wrong = look_at_times(); !wrong.empty()) return wrong;
@@ -634,14 +633,14 @@ void TableReader::write_notes() {
                           returns + " ; otherwise map call=COLUMN. Clio then computes the other time from the column " +
                           shown(columns_[Field::duration].name),
                       "real time is ignored; if the times are return times, add " + returns + " (if call times, map call=COLUMN)"});
+  } else if (point_ && !columns_.events()) {
+    note_single_time();
   } else if (!timed_ && builder_.size() != 0) {
-    const std::string first = point_ == Field::call ? columns_[Field::call].name : "COLUMN";
-    const std::string both = columns_option(options_, {{"call", first}, {"return", "COLUMN"}});
+    const std::string both = columns_option(options_, {{"call", "COLUMN"}, {"return", "COLUMN"}});
     add_note(header, {"no-time-columns",
-                      (point_ ? "the column " + shown(columns_[*point_].name) +
-                                    " has only one time per operation, not a call time and a return time"
-                              : std::string("no columns contain call and return times")) +
-                          ", so linearizable and all other real-time models are skipped: map the columns with " + both,
+                      "no columns contain call and return times, so linearizable and all other real-time models are skipped: map the "
+                      "columns with " +
+                          both,
                       "linearizable needs call and return times; map their columns with " + both});
   }
 }

@@ -35,7 +35,8 @@ HistoryBuilder builder_like(const History& history) {
 void TableReader::start_saving_rows() {
   const bool will_be_weighed = options_.asked && options_.doubts != nullptr && options_.rereading != nullptr;
   const bool is_changed_later = options_.settled_after || options_.wanted_key;
-  const bool links_rows = calls_ || separates_ties_ || columns_.has(Field::txn) || !version_columns_.empty();
+  const bool has_single_time = timed_ && point_ && !columns_.events();
+  const bool links_rows = calls_ || separates_ties_ || columns_.has(Field::txn) || !version_columns_.empty() || has_single_time;
   if (will_be_weighed && !is_changed_later && !links_rows) saved_.emplace();
 }
 

@@ -122,6 +122,7 @@ class TableReader {
   std::string look_at_returns();
   std::string survey_results();
   void note_stored(const Cell& given);
+  [[nodiscard]] bool uses_single_time() const;
   std::string look_at_times();
   std::string look_at_durations();
   std::string look_for_keys() const;
@@ -198,7 +199,7 @@ class TableReader {
   void survey_answers();
   std::string read_empty_result(const Operation& row, const std::string& operation, const Value::Members& request, bool& is_null);
   void fill_calls();
-  std::string read_point();
+  std::string read_point(Operation& row);
   std::string read_version(Operation& row);
   std::string add(const Operation& row);
   [[nodiscard]] std::string look_at_id(const Operation& row) const;
@@ -225,6 +226,7 @@ class TableReader {
   [[nodiscard]] std::string way_on(std::size_t line);
   void write_notes();
   void suggest_node_column(std::vector<std::size_t>& ignored);
+  void note_single_time();
   void suggest_version_column(const std::vector<std::size_t>& ignored);
   void note_meaning(const std::string& clio, std::string_view word);
   [[nodiscard]] std::string read_as() const;

@@ -8,6 +8,7 @@
 
 #include "adapters/lint.hpp"
 #include "adapters/lint/gaps.hpp"
+#include "adapters/lint/lint_tally.hpp"
 #include "adapters/lint/unread_members.hpp"
 #include "checker/assumptions/partial_logs.hpp"
 #include "checker/explain/cause.hpp"
@@ -25,6 +26,7 @@
 #include "src/analysis/judgement/leniency.hpp"
 #include "src/analysis/judgement/out_of_memory.hpp"
 #include "src/analysis/judgement/partial_logs.hpp"
+#include "src/analysis/judgement/reversed_writes.hpp"
 
 namespace clio {
 namespace {
@@ -214,6 +216,10 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
       judgement.warnings.push_back(warning_of(*need));  // lint has the others
   }
   if (question.warn) suggest_version_order(judgement, relations);
+  if (question.warn && has_a_clock(relations.history()) && !recorded_by_clio(relations.history())) {
+    if (auto warning = note_reversed_writes(relations, judgement.verdicts, question.options.limits))
+      judgement.warnings.push_back(*std::move(warning));
+  }
   judgement.strongest = strongest(relations, judgement.verdicts);
   judgement.weakest_violated = weakest_violated(relations, judgement.verdicts);
   if (question.measure_staleness) {

@@ -8,6 +8,7 @@
 
 #include "adapters/lint.hpp"
 #include "adapters/lint/lint_tally.hpp"
+#include "src/analysis/judgement/reversed_writes.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio {
@@ -40,8 +41,10 @@ bool has_four_guarantees_apart(std::span<const Verdict> verdicts) {
 
 bool has_a_clock(const History& history) { return history.timed() && !times_are_places(history) && !is_typed(history); }
 
-std::string_view future_read_note(const Verdict& verdict) {
-  if (verdict.answer != Answer::satisfied || verdict.future_read == FutureRead::not_needed) return {};
+std::string_view leniency_note(const Verdict& verdict) {
+  if (verdict.answer != Answer::satisfied) return {};
+  if (needs_reversed_writes(verdict) && verdict.future_read != FutureRead::needed) return kReversedWritesNote;
+  if (verdict.future_read == FutureRead::not_needed) return {};
   return verdict.future_read == FutureRead::needed ? "only with a read from the future" : "perhaps only with a read from the future";
 }
 

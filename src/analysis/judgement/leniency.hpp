@@ -15,8 +15,8 @@ namespace clio {
 [[nodiscard]] bool has_a_clock(const History& history);
 
 /// Returns a note such as "only with a read from the future" if the model is satisfied only because reads from the future are allowed, or
-/// if Clio could not rule that out. Otherwise returns an empty string.
-[[nodiscard]] std::string_view future_read_note(const Verdict& verdict);
+/// if Clio could not rule that out. Reversed writes get a similar note. Otherwise returns an empty string.
+[[nodiscard]] std::string_view leniency_note(const Verdict& verdict);
 
 /// Warns about verdicts that rely on reads from the future. `named` is true if the user selected the models.
 /// A further warning appears if the user selected all four session guarantees, but no model that implies causal-convergent. It says that

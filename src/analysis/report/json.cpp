@@ -8,6 +8,7 @@
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"
 #include "src/analysis/judgement/annotations.hpp"
+#include "src/analysis/judgement/reversed_writes.hpp"
 #include "src/analysis/report/anomaly_summary.hpp"
 #include "src/analysis/report/asynchrony_report.hpp"
 #include "src/analysis/report/statistics_json.hpp"
@@ -82,6 +83,7 @@ OrderedJson verdict_json(const Judgement& judgement, const Verdict& verdict, con
   if (verdict.implied_by != nullptr) json["implied_by"] = verdict.implied_by->id;
   if (!verdict.unchecked.empty()) json["unchecked"] = verdict.unchecked;
   if (verdict.future_read != FutureRead::not_needed) json["future_read"] = verdict.future_read == FutureRead::needed ? "needed" : "undecided";
+  if (needs_reversed_writes(verdict)) json["reversed_writes"] = true;
   if (verdict.counterexample) json["violation"] = violation_json(judgement, *verdict.counterexample);
   const bool ordered = *verdict.model == kLinearizable || *verdict.model == kSequential || (*verdict.model == kBoundedStaleness && !verdict.witness.empty());
   const bool transactions = judged_over_transactions(*verdict.model, judgement.history().transactional());

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "adapters/load/single_times.hpp"
 #include "base/text/shell_word.hpp"
 #include "checker/wording/describe.hpp"
 #include "checker/history/user_object.hpp"
@@ -12,6 +13,7 @@
 #include "src/analysis/judgement/asynchrony.hpp"
 #include "src/analysis/judgement/exercises.hpp"
 #include "src/analysis/judgement/leniency.hpp"
+#include "src/analysis/judgement/reversed_writes.hpp"
 #include "src/analysis/judgement/violations.hpp"
 #include "src/analysis/report/anomaly_summary.hpp"
 #include "src/analysis/report/warning_lines.hpp"
@@ -55,7 +57,7 @@ std::string verdict_line(const History& history, const Verdict& verdict, std::si
   if (const std::string bound = bound_text(history, *verdict.model); !bound.empty()) note += "  " + bound;
   if (const std::string order = serial_order_text(history, verdict); !order.empty()) note += "  " + order;
   if (verdict.answer == Answer::unknown) note += "  " + verdict.reason;
-  if (const std::string_view future = future_read_note(verdict); !future.empty()) note += "  " + std::string(future) + (verdict.unchecked.empty() ? "" : ";");
+  if (const std::string_view future = leniency_note(verdict); !future.empty()) note += "  " + std::string(future) + (verdict.unchecked.empty() ? "" : ";");
   if (!verdict.unchecked.empty()) note += "  not validated: " + verdict.unchecked;
   const std::size_t before_note = name_width + 24;  // with the longest duration
   if (note.empty() || before_note + columns(note) <= options.width) return line + note + "\n";
@@ -116,6 +118,13 @@ bool tests_nothing(const Judgement& judgement) {
   return std::all_of(judgement.verdicts.begin(), judgement.verdicts.end(), is_untested);
 }
 
+/// Why a pass says little or nothing about stale reads. Empty if the history has times, or is an exercise.
+std::string_view gap_in_times(const History& history) {
+  if (history.empty() || history.header().typed.as != Typed::As::nothing) return {};
+  if (!history.timed()) return "not checked without call and return times, so reads may be stale";
+  return find_note(history.header(), kSingleTimeNote) == nullptr ? "" : "only partly checked with one time for each request, so reads may be stale";
+}
+
 /// The answer of a classification: a line for each of what holds, what is violated and what is undecided.
 std::string answer_lines(const Judgement& judgement, const TextOptions& options, bool with_undecided = true) {
   const auto line = [&](Answer answer, const std::string& label, const std::string& models) {
@@ -132,7 +141,14 @@ std::string answer_lines(const Judgement& judgement, const TextOptions& options,
   if (held.size() > strongest.size()) strongest.push_back(counted(held.size() - strongest.size(), "weaker model"));
   std::size_t from_future = 0;
   for (const Verdict& verdict : judgement.verdicts) from_future += verdict.future_read == FutureRead::needed ? 1 : 0;
-  const std::string proviso = from_future == 0 ? "" : std::string(from_future < held.size() ? ", some" : ", but") + " only with a read from the future";
+  const auto only = [&](std::size_t count, const char* condition) { return count == 0 ? "" : std::string(count < held.size() ? ", some only " : ", but only ") + condition; };
+  const auto reversing = static_cast<std::size_t>(std::ranges::count_if(judgement.verdicts, needs_reversed_writes));
+  const std::string proviso = only(from_future, "with a read from the future") + only(reversing, "if two writes are reversed");
+  if (const std::string_view gap = gap_in_times(judgement.history()); !gap.empty() && violated.empty() && !held.empty()) {
+    const bool lists_undecided = with_undecided && !undecided.empty();
+    return line(Answer::satisfied, "holds:", listed(strongest) + proviso) + line(Answer::unknown, "real time:", std::string(gap)) +
+           (lists_undecided ? line(Answer::unknown, "undecided:", listed(undecided)) : "");
+  }
   if (all_agree(judgement)) {
     const std::string all = "all " + counted(judgement.verdicts.size(), "model");
     if (violated.empty()) return line(Answer::satisfied, all + " hold:", listed(held.size() <= 3 ? held : strongest) + proviso);
@@ -173,7 +189,7 @@ std::string table_text(const Judgement& judgement, const TextOptions& options, s
     const auto same = [&](const Told& one) { return one.model == verdict.model && one.answer == verdict.answer; };
     if (std::any_of(options.told.begin(), options.told.end(), same)) continue;
     const bool is_answered = std::find(answered.begin(), answered.end(), verdict.model) != answered.end();
-    if (is_answered && verdict.unchecked.empty() && future_read_note(verdict).empty() && bound_text(history, *verdict.model).empty()) continue;
+    if (is_answered && verdict.unchecked.empty() && leniency_note(verdict).empty() && bound_text(history, *verdict.model).empty()) continue;
     text += options.told.empty() ? verdict_line(history, verdict, name_width, options) : verdict_text(history, verdict, options);
   }
   return text;

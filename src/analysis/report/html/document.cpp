@@ -144,7 +144,7 @@ class Page {
       json["verdict"] = asked ? name_of(verdict->answer) : "not-asked";
       if (asked) json["seconds"] = std::chrono::duration<double>(verdict->spent).count();
       if (asked && verdict->answer == Answer::unknown) json["reason"] = verdict->reason;
-      if (asked && !future_read_note(*verdict).empty()) json["reason"] = future_read_note(*verdict);
+      if (asked && !leniency_note(*verdict).empty()) json["reason"] = leniency_note(*verdict);
       if (asked && !verdict->unchecked.empty()) json["unchecked"] = verdict->unchecked;
       if (!asked && judgement_.classified) json["reason"] = not_applicable(history_, *model);
       if (!asked && judgement_.classified && model->change != Change::none && not_applicable(history_, *model).empty()) json["reason"] = "select it with -m " + std::string(model->id);
