@@ -17,6 +17,7 @@
 #include "checker/wording/version_words.hpp"
 #include "checker/history/read_of_scan.hpp"
 #include "checker/support/listed.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -386,7 +387,7 @@ std::string remarks_of(const History& history, std::span<const OpId> operations,
   if (several) return proof_line("Transactions marked with \"?\" have unknown outcomes: each may have taken effect as a whole at any time after its call, or never");
   std::vector<std::string> unknown;
   for (const OpId op : operations) {
-    if (history.status(op) == Status::unknown) unknown.push_back(words.brief(op));
+    if (history.status(op) == Status::unknown && !is_assumed(history, op)) unknown.push_back(words.brief(op));
   }
   if (unknown.empty()) return {};
   if (unknown.size() == 1) return proof_line(unknown.front() + " has an unknown outcome: it may have taken effect at any time after its call, or never");

@@ -26,6 +26,7 @@
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/wording/describe.hpp"
 #include "checker/wording/phrases.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -125,7 +126,7 @@ void count_the_rest(const History& history, std::span<const OpId> operations, Op
   }
   std::set<TxnId> timed_out;
   for (const OpId op : operations) {
-    if (history.status(op) == Status::unknown) timed_out.insert(history.transaction(op));
+    if (history.status(op) == Status::unknown && !is_assumed(history, op)) timed_out.insert(history.transaction(op));
   }
   for (const OpId op : shown) timed_out.erase(history.transaction(op));
   if (timed_out.empty()) return;

@@ -25,13 +25,14 @@ namespace {
 
 using KeyValues = std::set<std::pair<KeyId, ValueId>>;
 
-/// The values of updates that did not take effect. A read of such a value is an anomaly, not a sign of a missing write.
+/// The values of writes that failed. A read of such a value is an anomaly, not a sign of a missing write. A cas is different: it often
+/// fails because another client has just written the same value.
 KeyValues values_of_refused_updates(const History& log) {
   KeyValues values;
   for (std::size_t i = 0; i < log.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    const bool is_refused = log.status(op) == Status::fail || (log.status(op) == Status::ok && !log.success(op));
-    if (is_refused && log.kind(op) != Kind::read) values.emplace(log.key(op), log.value(op));
+    const bool is_write = log.kind(op) == Kind::write || log.kind(op) == Kind::erase;
+    if (is_write && log.status(op) == Status::fail) values.emplace(log.key(op), log.value(op));
   }
   return values;
 }
@@ -57,11 +58,9 @@ class Completion {
   History history() && {
     std::vector<KeyId> keys, untested;
     for (std::size_t k = 0; k < log_.key_count(); ++k) keys.push_back(id_at<KeyId>(k));
-    // A short log may show a repeat on only some keys. Only `writes` declares that the others have none.
-    const bool all_repeat =
-        partial_ == Partial::start && (has_value_in_two_keys() || std::ranges::any_of(keys, [&](KeyId key) { return shows_repeats(key); }));
+    const std::vector<bool> may_repeat = keys_that_may_repeat(keys);
     for (const KeyId key : keys) {
-      const bool repeats = all_repeat || (partial_ == Partial::writes && shows_repeats(key));
+      const bool repeats = may_repeat[index(key)];
       if (has_versions(key)) {
         add_by_versions(key, repeats);
       } else if (!repeats) {
@@ -78,8 +77,11 @@ class Completion {
       for (const OpId op : relations_.on_key(key)) is_omitted_[index(op)] = true;
     }
     if (!untested.empty()) assumed_.untested = about_untested(untested);
+    const bool may_lack_deletes =
+        partial_ == Partial::unsaid && first_operation(log_, [&](OpId op) { return is_delete(op); }) != kNoOp;
     for (const OpId op : all_operations(log_)) {
       if (relations_.reads_other(op)) omit(op);  // it found some other value, which a missing write may always have left
+      if (may_lack_deletes && found_nothing(op)) omit(op);
     }
     return built();
   }
@@ -90,22 +92,43 @@ class Completion {
     return log_.timed() && std::ranges::all_of(writers, [&](OpId write) { return relations_.before_in_real_time(read, write); });
   }
 
+  [[nodiscard]] bool is_delete(OpId op) const { return relations_.writes(op) && log_.value(op) == kNull; }
+
   /// A read that returned before its only write was called shows that another write had the same value.
   [[nodiscard]] bool shows_repeats(KeyId key) const {
     const auto shows_one = [&](OpId op) {
-      if (relations_.writes(op) && log_.value(op) == kNull) return true;
+      if (is_delete(op)) return true;
       return observes_value(relations_, op) && !relations_.writers(relations_.read_cell(op)).empty() && returned_before_its_writes(op);
     };
     return !relations_.distinct(key) || std::ranges::any_of(relations_.on_key(key), shows_one);
   }
 
-  [[nodiscard]] bool has_value_in_two_keys() const {
-    std::vector<ValueId> values;
+  /// By key: whether another key is written with one of its values.
+  [[nodiscard]] std::vector<bool> keys_with_shared_values() const {
+    std::vector<std::pair<ValueId, KeyId>> writes;
     for (const OpId op : all_operations(log_)) {
-      if (relations_.writes(op)) values.push_back(log_.value(op));
+      if (relations_.writes(op)) writes.emplace_back(log_.value(op), log_.key(op));
     }
-    std::ranges::sort(values);
-    return std::ranges::adjacent_find(values) != values.end();
+    std::ranges::sort(writes);
+    std::vector<bool> shares(log_.key_count());
+    for (std::size_t i = 1; i < writes.size(); ++i) {
+      if (writes[i - 1].first == writes[i].first) shares[index(writes[i - 1].second)] = shares[index(writes[i].second)] = true;
+    }
+    return shares;
+  }
+
+  /// By key. A short log may show repeats on only some keys. Only `writes` declares that the others have none.
+  [[nodiscard]] std::vector<bool> keys_that_may_repeat(const std::vector<KeyId>& keys) const {
+    const bool has_updates = first_operation(log_, [&](OpId op) { return relations_.writes(op); }) != kNoOp;
+    std::vector<bool> repeats;
+    for (const KeyId key : keys) repeats.push_back(shows_repeats(key) || (!has_updates && has_versions(key)));
+    const bool some_repeat = std::ranges::contains(repeats, true);
+    if (partial_ == Partial::start)
+      return std::vector<bool>(keys.size(), some_repeat || std::ranges::contains(keys_with_shared_values(), true));
+    if (partial_ == Partial::writes || !some_repeat) return repeats;
+    const std::vector<bool> shares = keys_with_shared_values();
+    for (std::size_t key = 0; key < keys.size(); ++key) repeats[key] = repeats[key] || shares[key];
+    return repeats;
   }
 
   /// Unlike versions::of_read(), this includes the versions that are ambiguous in the log alone.
@@ -146,21 +169,24 @@ class Completion {
     std::ranges::sort(events);
     ValueId value = log_.initial(key);
     std::optional<std::int64_t> logged;  // the version of the logged update that wrote `value`
-    bool has_assumed_source = false;
+    std::optional<std::int64_t> assumed;  // the version of the read for which a write of `value` was assumed
+    const auto is_unversioned = [&](OpId op) { return relations_.writes(op) && !versions::of_update(log_, op); };
+    const bool knows_all_versions = std::ranges::none_of(relations_.on_key(key), is_unversioned);
     for (const auto& [version, event, op] : events) {
       if (event == Event::update) {
-        value = log_.value(op), logged = version, has_assumed_source = false;
+        value = log_.value(op), logged = version, assumed = std::nullopt;
         continue;
       }
       if (logged == version) continue;  // that update is its source, or else the store is wrong
       const ValueId seen = value_seen_by(log_, op);
+      const bool has_assumed_source = knows_all_versions ? assumed.has_value() : assumed == version;
       const bool is_explained = seen == value && (has_assumed_source || !repeats);
       const bool may_be_missing = repeats || (seen != log_.initial(key) && !is_refused(op));
       if (is_explained || !may_be_missing) continue;
       const auto writers = relations_.writers(relations_.read_cell(op));
-      const bool has_unversioned_writer = std::ranges::any_of(writers, [&](OpId write) { return !versions::of_update(log_, write); });
+      const bool has_unversioned_writer = std::ranges::any_of(writers, is_unversioned);
       if (repeats || !has_unversioned_writer) readers_.push_back(op);
-      value = seen, logged = std::nullopt, has_assumed_source = true;
+      value = seen, logged = std::nullopt, assumed = version;
     }
   }
 
@@ -276,7 +302,7 @@ std::string why_not_partial(const History& history) {
 }
 
 History with_assumed_writes(const History& log, Partial partial) {
-  CLIO_ASSERT(why_not_partial(log).empty() && (partial == Partial::start || partial == Partial::writes));
+  CLIO_ASSERT(why_not_partial(log).empty() && partial != Partial::nothing);
   return Completion(log, partial).history();
 }
 

@@ -16,7 +16,8 @@ namespace clio {
 ///
 ///     const clio::Verdict verdict = clio::check(clio::with_assumed_writes(log, clio::Partial::writes), clio::kCausal);
 ///
-/// Preconditions: `partial` is start or writes, and why_not_partial() is empty. Cost: O(n log n).
+/// Partial::unsaid is a more cautious form of Partial::writes, for a log that declares nothing.
+/// Preconditions: `partial` is not Partial::nothing, and why_not_partial() is empty. Cost: O(n log n).
 [[nodiscard]] History with_assumed_writes(const History& log, Partial partial);
 
 /// Returns the first read of a value that no line of the log tried to write to its key, or kNoOp. Precondition: it has registers.

@@ -34,10 +34,14 @@ bool has_new_value(const History& whole, OpId update) {
 bool meets_assumptions(const History& whole, const SubHistory& piece, const History& completed) {
   const History& log = piece.history;
   const bool has_deadline = completed.header().partial == Partial::start && log.timed();
+  const auto is_judged_by_versions = [&](KeyId key) {  // it shows a delete, so its missing updates may be anything
+    const auto deletes_it = [&](OpId op) { return whole.key(op) == key && whole.kind(op) == Kind::erase && whole.status(op) == Status::ok; };
+    return whole.header().version_order && std::ranges::any_of(piece.origin, deletes_it);
+  };
   const auto breaks_one = [&](OpId op) {
     if (std::ranges::binary_search(piece.origin, op) || !may_have_written(whole, op)) return false;
     if (has_deadline && whole.response(op) > std::ranges::min(log.columns().call.all()) + longest_latency(log)) return true;
-    return !completed.header().assumed->may_repeat && !has_new_value(whole, op);
+    return !completed.header().assumed->may_repeat && !has_new_value(whole, op) && !is_judged_by_versions(whole.key(op));
   };
   const std::vector<OpId> finals = final_reads(whole).reads;
   const auto is_truly_final = [&](OpId read) { return std::ranges::contains(finals, piece.origin[index(read)]); };
@@ -121,7 +125,7 @@ TEST_F(PartialLogs, AreJudgedAsDefined) {
     for (const Step& step : plan.steps) {
       if (step.kind != Kind::read && step.kind != Kind::cas) continue;
       const int seen = step.kind == Kind::cas ? step.expected : step.value;
-      const auto has_it = [&](const Step& other) { return other.kind != Kind::read && other.key == step.key && other.value == seen; };
+      const auto has_it = [&](const Step& other) { return (other.kind == Kind::cas ? other.status == Status::ok : other.kind != Kind::read) && other.key == step.key && other.value == seen; };
       const bool is_new =
           seen != plan.initial && std::ranges::none_of(plan.steps, has_it) && !std::ranges::contains(candidates, std::pair(step.key, seen));
       if (assumed.may_repeat || is_new) candidates.emplace_back(step.key, seen);

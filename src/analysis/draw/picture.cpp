@@ -19,6 +19,7 @@
 #include "src/analysis/judgement/violations.hpp"
 #include "src/support/text/fitting.hpp"
 #include "src/support/text/words.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio::draw {
 namespace {
@@ -32,6 +33,7 @@ std::string when(const History& history, OpId op) {
 
 std::string about(const History& history, TxnId txn) {
   const OpId first = history.first_of(txn);
+  if (is_assumed(history, first)) return "assumed, not in the log";
   const std::size_t length = history.length_of(txn);
   std::string text = length == 1 ? "operation " : "operations ";
   std::vector<std::string> ids;

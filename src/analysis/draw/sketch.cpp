@@ -15,6 +15,7 @@
 #include "src/support/text/fitting.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio::draw {
 namespace {
@@ -61,7 +62,7 @@ std::string signs_of(const History& history) {
     if (letter && kind != Kind::read && kind != Kind::write && !is_keyless(history, op)) {
       add(std::string(1, *letter) + ": " + (kind == Kind::cas ? "compare-and-set" : std::string(name_of(kind))));
     }
-    if (history.status(op) == Status::unknown) add("?: no response");
+    if (history.status(op) == Status::unknown) add(is_assumed(history, op) ? "?: assumed" : "?: no response");
     if (history.status(op) == Status::fail) add("!: failed");
   }
   return signs.empty() ? "" : "(" + joined(signs, ", ") + ")";

@@ -35,6 +35,7 @@
 #include "src/analysis/judgement/violations.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -388,6 +389,7 @@ class Joiner {
   [[nodiscard]] std::string places(const Judgement& judgement, const std::vector<OpId>& operations) const {
     std::vector<std::string> all;
     for (std::size_t i = 0; i < std::min(operations.size(), kPlacesTold); ++i) {
+      if (is_assumed(judgement.history(), operations[i])) continue;
       const std::size_t id = index(judgement.in_file(operations[i]));
       const auto [file, line] = places_.of_operation[id];
       all.push_back(std::to_string(id) + " is in " + places_.paths[file] + (line != 0 ? ":" + std::to_string(line) : ""));

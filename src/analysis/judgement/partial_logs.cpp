@@ -53,7 +53,7 @@ std::optional<InputError> question_about_missing_writes(const BaseRelations& rel
 }
 
 History completed_in_doubt(const History& log, const InputError& question) {
-  const History completed = with_assumed_writes(log, Partial::writes);
+  const History completed = with_assumed_writes(log, Partial::unsaid);
   Header header = completed.header();
   header.assumed->untested = "it depends on whether writes are missing" +
                              (question.line == 0 ? "" : ", as line " + std::to_string(question.line) + " suggests") +
@@ -64,11 +64,12 @@ History completed_in_doubt(const History& log, const InputError& question) {
 Warning warning_on_assumed_writes(const History& history) {
   const Assumed& assumed = *history.header().assumed;
   std::string text = "Clio assumed " + counted(assumed.writes, "write") + " that the log lacks";
-  if (history.header().partial == Partial::writes) {
+  if (history.header().partial != Partial::start) {
     text += ", and that no missing update deletes a key or repeats one of its values";
+    text += history.header().version_order ? ", unless the key shows that and has versions" : "";
   } else {
     text += history.timed() ? ". It assumed that the missing operations took no longer than the slowest one in the log" : "";
-    text += assumed.may_repeat ? "" : ". The log shows no repeated value or delete, so it assumed that they have none either";
+    text += assumed.may_repeat ? "" : ". Unless the log shows a repeated value or a delete, it assumed that they have none";
   }
   if (assumed.omitted != 0)
     text += ". It did not check " + counted(assumed.omitted, "result") + " that a missing update could always explain";

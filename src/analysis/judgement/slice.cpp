@@ -3,6 +3,7 @@
 #include "checker/history/scan.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
+#include "checker/kafka/kafka.hpp"
 
 namespace clio {
 namespace {
@@ -39,6 +40,8 @@ void append(std::string& text, std::string_view label, const std::string& what) 
 
 Result<SubHistory, std::string> slice_of(const History& history, const Slice& slice) {
   if (history.has_scans() && !slice.keys.empty()) return Unexpected(std::string(kScansSpanKeys));
+  if (kafka::is_kafka(history.header()) && (!slice.processes.empty() || slice.from || slice.to))
+    return Unexpected(std::string("--process, --from and --to cannot be used with the object kafka, whose rules need all polls"));
   std::vector<bool> keys, processes;
   if (const auto unknown = mark<KeyId>(
           slice.keys, history.key_count(), [&](KeyId k) { return history.key_name(k); }, keys)) {

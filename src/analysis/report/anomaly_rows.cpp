@@ -19,6 +19,7 @@
 #include "src/analysis/report/json.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -79,7 +80,7 @@ class RowMaker {
       lines.push_back(line(other));
       ids.push_back(id(other));
     }
-    const bool has_age = missed != kNoOp && in_real_time_order(history_, missed, op);
+    const bool has_age = missed != kNoOp && !is_assumed(history_, missed) && in_real_time_order(history_, missed, op);
     return {list.model->id,
             std::move(anomaly),
             name_of(cause.code),
@@ -108,10 +109,14 @@ class RowMaker {
 
  private:
   [[nodiscard]] FilePlaces::Place place(OpId op) const { return places_.of_operation[index(history_.id_in_file(op))]; }
-  [[nodiscard]] RowJson file(OpId op) const { return places_.paths.empty() ? judgement_.path : places_.paths[place(op).file]; }
-  [[nodiscard]] RowJson id(OpId op) const { return index(history_.id_in_file(op)); }
+  [[nodiscard]] RowJson file(OpId op) const {
+    if (is_assumed(history_, op)) return {};
+    return places_.paths.empty() ? judgement_.path : places_.paths[place(op).file];
+  }
+  [[nodiscard]] RowJson id(OpId op) const { return is_assumed(history_, op) ? RowJson() : RowJson(index(history_.id_in_file(op))); }
   [[nodiscard]] RowJson value(OpId op) const { return json_of(history_.value_at(history_.value(op))); }
   [[nodiscard]] RowJson line(OpId op) const {
+    if (is_assumed(history_, op)) return {};
     const std::uint32_t number = places_.paths.empty() ? history_.line(op) : place(op).line;
     return number == 0 ? RowJson() : RowJson(number);
   }

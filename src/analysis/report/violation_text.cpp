@@ -18,6 +18,7 @@
 #include "src/support/text/fitting.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -106,26 +107,35 @@ class ViolationBlock {
     return place.line == 0 ? path : path + ":" + std::to_string(place.line);
   }
 
+  /// "operation 3 (line 4)"
+  [[nodiscard]] std::string origin(OpId op) const {
+    if (is_assumed(history_, op)) return "assumed";
+    const std::string place = is_joined() ? " (" + place_in_files(op, width_) + ")" : in_line(history_.line(op));
+    return "operation " + std::to_string(index(history_.id_in_file(op))) + place;
+  }
+
   /// "lines 37, 40, 42", "operations 3, 5" if lines do not locate them, or "a.csv:2, b.csv:7".
   [[nodiscard]] std::string places(std::size_t width) const {
     std::vector<std::string> items;
     std::string noun;
     std::string blamed;
-    const bool blames = counterexample_.blamed != kNoOp;
+    const bool blames = counterexample_.blamed != kNoOp && !is_assumed(history_, counterexample_.blamed);
+    std::vector<OpId> logged = shown_;
+    std::erase_if(logged, [&](OpId op) { return is_assumed(history_, op); });
     if (const OpId op = counterexample_.blamed; form_.folder && !is_joined() && blames && history_.line(op) != 0) {
       return "line " + std::to_string(history_.line(op)) + " of the file that has the operations of " +
              clipped(printable(describe(history_, history_.process(op))), 20);
     }
     if (is_joined()) {
-      for (std::size_t i = 0; i < std::min(shown_.size(), kListedMax); ++i) {
-        std::string place = place_in_files(shown_[i], std::max<std::size_t>(width / 2, 8));
-        if (shown_[i] == counterexample_.blamed) blamed = place;
+      for (std::size_t i = 0; i < std::min(logged.size(), kListedMax); ++i) {
+        std::string place = place_in_files(logged[i], std::max<std::size_t>(width / 2, 8));
+        if (logged[i] == counterexample_.blamed) blamed = place;
         if (items.empty() || items.back() != place) items.push_back(std::move(place));
       }
     } else {
       std::set<std::size_t> lines;
       std::set<std::size_t> ids;
-      for (const OpId op : shown_) {
+      for (const OpId op : logged) {
         lines.insert(history_.line(op));
         ids.insert(index(history_.id_in_file(op)));
       }
@@ -180,9 +190,7 @@ class ViolationBlock {
     const std::vector<OpId> listed(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(std::min(all.size(), kListedMax)));
     const ShortValues short_values(history_, listed);
     for (const OpId op : listed) {
-      const std::string place = is_joined() ? " (" + place_in_files(op, width_) + ")" : in_line(history_.line(op));
-      text += std::string(kDeepIndent) + printable(describe(history_, op, short_values)) +
-              form_.palette.faint("  operation " + std::to_string(index(history_.id_in_file(op))) + place) + "\n";
+      text += std::string(kDeepIndent) + printable(describe(history_, op, short_values)) + form_.palette.faint("  " + origin(op)) + "\n";
     }
     if (listed.size() < all.size()) {
       text += std::string(kDeepIndent) + "and " + std::to_string(all.size() - listed.size()) + " more, which --json lists\n";

@@ -117,6 +117,40 @@ TEST_F(PartialLog, GetsACertificateAndAListOfAnomalies) {
   EXPECT_TRUE(std::getline(rows, names) && std::getline(rows, row) && row.contains(",c,") && !std::getline(rows, row));
 }
 
+TEST_F(PartialLog, ThatIsJoinedGivesAnAssumedWriteNoPlace) {
+  const std::string other = folder_.write("other.csv", "client,op,key,value,start,end\nc,read,x,3,130,131\n");
+  EXPECT_EQ(check("linearizable", "b,write,x,2,100,101\nb,write,x,4,110,111\n", {"--partial", "start", "--proof", "--join", other}), 1);
+  EXPECT_TRUE(said("other.csv:2") && said("assumed"));
+  EXPECT_FALSE(said("operation 3"));
+}
+
+TEST_F(PartialLog, GetsTheQuestionWhenItIsDrawn) {
+  ASSERT_EQ(check("sequential", window_), 2);
+  EXPECT_EQ(run({"draw", "-m", "sequential", log_}), 2);
+  EXPECT_TRUE(said("--partial start"));
+}
+
+TEST_F(PartialLog, MayLackTheWinnerOfACompareAndSet) {
+  const std::string race = "client,op,key,expected,value,success,start,end\na,cas,x,5,6,false,0,1\na,read,x,,6,,2,3\n";
+  EXPECT_EQ(check("linearizable", race), 2);
+  EXPECT_EQ(check("linearizable", race, {"--partial", "writes"}), 0) << said_;
+}
+
+TEST_F(PartialLog, MayLackDeletesAndRepeatsIfItShowsOthers) {
+  const std::string doubt = "a,read,z,9,0,1\n", deletes = "b,write,y,5,0,1\nb,delete,y,,2,3\n";
+  const std::string vanished = "c,write,x,1,0,1\nc,read,x,,2,3\n", returned = "c,write,x,on,0,1\nc,write,x,off,2,3\nc,read,x,on,4,5\n";
+  EXPECT_EQ(check("linearizable", doubt + vanished), 1);
+  EXPECT_EQ(check("linearizable", doubt + vanished + deletes), 2);
+  EXPECT_EQ(check("linearizable", doubt + returned), 1);
+  EXPECT_EQ(check("linearizable", doubt + returned + "b,write,y,on,0,1\nb,write,y,on,2,3\n"), 2);
+}
+
+TEST_F(PartialLog, WithVersionsMayHaveDeletesWithoutThem) {
+  const std::string first = "client,op,key,value,version,start,end\np,read,x,a,3,0,1\n";
+  EXPECT_EQ(check("linearizable", first + "q,delete,x,,,10,11\np,read,x,a,7,20,21\n", {"--version-order", "--partial", "writes"}), 0) << said_;
+  EXPECT_EQ(check("linearizable", first + "p,read,x,,0,2,3\n", {"--version-order"}), 0) << said_;
+}
+
 TEST_F(PartialLog, OfAnotherObjectIsRefused) {
   EXPECT_EQ(check("linearizable", "a,enqueue,q,1,0,1\nb,dequeue,q,2,2,3\n", {"--partial", "writes"}), 2);
   EXPECT_TRUE(said("--partial cannot be applied: it supports only registers"));

@@ -68,7 +68,7 @@ class VerifyCommand final : public Command {
       return certificate.contains(digest(with_version_order(changed_view(history, {}, history.header().clock_uncertainty), certificate.contains("\nversion-order\n"))));
     };
     if (!why_not_partial(log).empty() || is_named(log)) return std::nullopt;
-    for (const Partial partial : {Partial::writes, Partial::start}) {
+    for (const Partial partial : {Partial::writes, Partial::start, Partial::unsaid}) {
       if (History completed = with_assumed_writes(log, partial); is_named(completed)) return completed;
     }
     return std::nullopt;

@@ -76,7 +76,11 @@ class DrawCommand final : public Command {
       if (!picture) return refused(console, picture.error());
       return written(file, form == "ascii" ? notation(console, history) : rendered(*picture, form, console));
     }
-    Judgement judgement = judged(console, history, models);
+    Judgement judgement = judged(console, loaded->history, models);
+    if (judgement.error) {
+      console.err << error_text(path_, *judgement.error) << '\n';
+      return ExitStatus::unusable;
+    }
     judgement.warnings.clear();
     warn_of_unused_durations(judgement, {.staleness = reading.staleness});  // marks of final reads show in every picture
     for (const Warning& warning : judgement.warnings) console.err << printable(path_) << ": " << warning.text << '\n';
@@ -107,6 +111,7 @@ class DrawCommand final : public Command {
 
   Judgement judged(Console& console, const History& history, const std::vector<const Model*>& models) const {
     Question question{.models = models, .warn = false, .allows_phantoms = allows_phantoms({model_})};
+    question.slice = slice_.slice();
     ProgressLine progress(console, 1);
     question.options.limits = limits_.limits();
     question.options.limits.progress = progress.engine();

@@ -296,7 +296,7 @@ void SliceOptions::add(CLI::App& command) {
       ->group(kSlices)
       ->allow_extra_args(false)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  command.add_option("--process", slice_.processes, "Keep only operations of this process; may be repeated")
+  command.add_option("--process", slice_.processes, "Keep only this process's reads, and the updates of its keys; may be repeated")
       ->type_name("PROCESS")
       ->group(kSlices)
       ->allow_extra_args(false)
@@ -305,8 +305,8 @@ void SliceOptions::add(CLI::App& command) {
     Time number = 0;
     return read_number_text(text, number) ? std::string() : "\"" + text + "\" is not a 64-bit integer";
   };
-  command.add_option("--from", slice_.from, "Keep only operations that began at or after this time")->type_name("TIME")->group(kSlices)->check(time);
-  command.add_option("--to", slice_.to, "Keep only operations that began at or before this time")->type_name("TIME")->group(kSlices)->check(time);
+  command.add_option("--from", slice_.from, "Omit the reads that began before this time, and the keys that are not used from then on")->type_name("TIME")->group(kSlices)->check(time);
+  command.add_option("--to", slice_.to, "Omit the reads that began after this time, and the keys that are not used until then")->type_name("TIME")->group(kSlices)->check(time);
 }
 
 void LimitOptions::add(CLI::App& command) {

@@ -214,6 +214,10 @@ class History {
       f: "failed: it certainly did not take effect",
     }[this.outcome[op]];
   }
+  /** True for a write that a partial log lacks (kAssumedProcess in assumed.hpp). */
+  isAssumed(op) {
+    return String(this.names.processes[this.process[op]]).includes("(assumed");
+  }
   outcomeWord(op) {
     return { o: "ok", n: "returned false", u: "unknown", f: "failed" }[this.outcome[op]];
   }

@@ -340,7 +340,7 @@ function operationDetails(page, op) {
     row(history.observes(op) && history.kind[op] !== "H" ? "returned" : "value", quoted(history.valueText(history.value[op])));
   row("outcome", history.outcomeText(op));
   if (history.final.has(op)) row("marked final", "issued after the store had time to settle");
-  if (history.timed)
+  if (history.timed && !history.isAssumed(op))
     row(
       history.timeHeading("from, to"),
       `${history.time(history.call[op])}, ${isFinite(history.end[op]) ? `${history.time(history.end[op])} (${history.timeUnit ? history.duration(history.end[op] - history.call[op]) : history.steps(history.end[op] - history.call[op])})` : "no response"}`,
@@ -360,6 +360,7 @@ function operationDetails(page, op) {
     );
   }
   if (history.line[op]) row("in the file", `operation ${history.id[op]}, line ${history.line[op]}`);
+  else if (history.isAssumed(op)) row("in the file", "no; Clio assumed this write");
   else row("in the file", `operation ${history.id[op]}`);
   const asked = page.list ? trace.clientMessages({ focus: [op] }) : [];
   if (asked.length)
