@@ -53,6 +53,7 @@ OldReads old_reads(const BaseRelations& relations) {
       if (history.kind(op) != Kind::read) continue;
       const std::size_t cell = index(relations.read_cell(op));
       const auto is_of_key = [&](const Seen& seen) { return seen.by != kNoOp && index(history.key(seen.by)) == key; };
+      if (is_of_key(written[process]) && history.transaction(written[process].by) == history.transaction(op)) continue;  // internal
       const auto misses = [&](const Seen& seen) {
         return is_of_key(seen) && last_writers[cell] != kNoOp && is_older_write(relations, last_writers[cell], seen.write) &&
                relations.session_ordered(seen.by, op) && history.transaction(seen.by) != history.transaction(op);
