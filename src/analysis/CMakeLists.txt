@@ -20,6 +20,8 @@ add_dependencies(clio_report clio_commit)
 target_include_directories(clio_report PUBLIC ${PROJECT_BINARY_DIR}/generated)
 target_link_libraries(clio_report PUBLIC clio_support PRIVATE clio_build_options)
 clio_optimise_little(clio_report ONCE)
+# This one visits every operation of most checks.
+set_source_files_properties(judgement/reversed_writes.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
 if(EMSCRIPTEN)
   return()
 endif()
