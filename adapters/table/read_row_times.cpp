@@ -89,7 +89,7 @@ void TableReader::note_single_time() {
     const SingleTime known = point_ == Field::call ? SingleTime::call : SingleTime::response;
     return mark_single_time(builder_.header(), point_ == Field::time ? SingleTime::either : known, name);
   }
-  std::string advice = "if it is the return time, add " + columns_option(options_, {{"return", name}}) + " (if the call time, map call)";
+  std::string advice = "add " + columns_option(options_, {{"return", name}}) + " or " + columns_option(options_, {{"call", name}});
   if (point_ == Field::call) advice = "map the return times with " + columns_option(options_, {{"call", name}, {"return", "COLUMN"}});
   if (columns_[*point_].filled < columns_[Field::op].filled) advice = "log the time of every request";
   add_note(builder_.header(),

@@ -160,9 +160,9 @@ std::string TableReader::prepare() {
   const bool has_only_returns = columns_.has(Field::response) && !columns_.has(Field::call) && !columns_.events() && !spans_;
   if (has_only_returns && names_.columns_of(Field::response).empty()) {
     const std::string& name = columns_[Field::response].name;
-    return "found a column " + shown(name) + " but no column for the call time." +
-           offer(options_, {{"the column contains results, not times", {{"result", name}}},
-                            {"it contains the only time of each request", {{"return", name}}}});
+    std::vector<Reading> readings{{"the column contains results, not times", {{"result", name}}}};
+    if (columns_.has(Field::value)) readings.push_back({"it contains the only time of each request", {{"return", name}}});
+    return "found a column " + shown(name) + " but no column for the call time." + offer(options_, readings);
   }
   if (columns_.events()) {
     timed_ = true;

@@ -56,6 +56,12 @@ TEST_F(SingleTimes, AColumnNamedStartHasTheCalls) {
   EXPECT_TRUE(unmapped.text.contains("call=start,return=COLUMN")) << unmapped.text;
 }
 
+TEST_F(SingleTimes, AColumnNamedEndMayHaveTheResponses) {
+  const std::string file = folder_.write("e.csv", std::string("client,op,key,value,end\n") + kStaleIfResponses);
+  EXPECT_TRUE(test::run_clio({"check", file}).text.contains("--columns return=end"));
+  EXPECT_EQ(test::run_clio({"check", "-m", "linearizable", "--columns", "return=end", file}).status, 1);
+}
+
 TEST_F(SingleTimes, TheStalenessBoundUsesTheTimes) {
   const auto with_bound = [&](const char* bound) {
     const std::string file = log("a,put,x,1,100\na,get,x,1,200\nb,get,x,,1000\nb,get,x,,1100\n");
