@@ -123,13 +123,15 @@ std::optional<Warning> note_reversed_writes(const BaseRelations& relations, std:
   }
   if (models.empty()) return std::nullopt;
   const std::string operation = describe(history, example) + in_line(history.line(example));
-  const std::string advice =
-      history.columns().version.empty() ? "log the versions of writes, and add --version-order" : "add --version-order";
+  const std::string place = history.line(example) == 0 ? operation : "line " + std::to_string(history.line(example));
+  const bool would_use_order = std::ranges::any_of(models, [](const Model* model) { return versions::orders_writes(*model); });
+  const std::string options = would_use_order ? "add --version-order" : "add -m causal-convergent --version-order";
+  const std::string advice = (history.columns().version.empty() ? "log versions and " : "") + options;
   return Warning{"needs-reversed-writes",
                  listed_ids(models) + (models.size() == 1 ? " holds" : " hold") +
                      " only if a write took effect before one that had already returned when it was called; see " + operation +
                      ". If the store orders the writes of each key, " + advice,
-                 operation + " needs reversed writes; to forbid that, " + advice};
+                 place + " needs reversed writes; to forbid that, " + advice};
 }
 
 }  // namespace clio

@@ -99,6 +99,13 @@ TEST_F(WriteOrder, VersionsCanContradictLinearizability) {
   EXPECT_FALSE(asks("a,put,x,1,0,5,7\nb,put,x,2,0,5,8\nc,get,x,1,5,7,\n", "linearizable"));
 }
 
+TEST_F(WriteOrder, AModelWithoutAWriteOrderGetsAdviceThatWorks) {
+  const std::string log = kVersioned + std::string(kOwnWriteMissed);
+  const test::Said said = checked(log, {"-m", "causal"});
+  EXPECT_TRUE(said.text.contains("-m causal-convergent --version-order")) << said.text;
+  EXPECT_EQ(checked(log, {"-m", "causal", "-m", "causal-convergent", "--version-order"}).status, 1);
+}
+
 TEST_F(WriteOrder, APassThatNeedsReversedWritesHasANote) {
   const std::string missed = "importer,put,x,1,0,1\nann,put,x,2,10,11\nann,get,x,1,12,13\n";
   const std::string went_back = "a,put,x,1,0,1\nb,put,x,2,2,3\nc,get,x,2,4,5\nc,get,x,1,6,7\n";
