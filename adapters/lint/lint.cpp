@@ -368,7 +368,7 @@ void Linter::look_at_sessions() {
                "): a process's operations are ordered by call time, not by line; were times recorded by several clocks?",
            subject + " out of time order within a process; are there several clocks?");
   }
-  if (touching.count != 0 && clocked_ && find_note(history_.header(), kSingleTimeNote) == nullptr) {
+  if (touching.count != 0 && clocked_ && !has_single_times(history_)) {
     const Time uncertainty = history_.header().clock_uncertainty;
     const std::string subject = counted(touching.count, "operation is", "operations are");
     report("touching-operations", touching,

@@ -12,6 +12,7 @@ enum class SingleTime : std::uint8_t { call, response, either };
 
 /// The code of the note on a history whose calls or responses are only bounds.
 inline constexpr std::string_view kSingleTimeNote = "one-time";
+[[nodiscard]] inline bool has_single_times(const History& history) { return find_note(history.header(), kSingleTimeNote) != nullptr; }
 
 /// True if the check needs real time, and its user can be asked whether a column has the times of calls or of responses.
 [[nodiscard]] bool may_try_both_times(const ReadOptions& options);

@@ -1,4 +1,4 @@
-// Only the versions of updates count. A read often records its replica's position, which says little about the value that it returned.
+// Only the versions of updates count, if the log has any. A read often records its replica's position, which says little about the value that it returned.
 //
 // Tested by tests/apps/cli/write_order_test.cpp.
 #include "adapters/load/version_question.hpp"
@@ -17,6 +17,8 @@
 #include "base/text/plain_text.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/models/declared_versions.hpp"
+#include "adapters/versions/declared_versions.hpp"
+#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
@@ -48,16 +50,33 @@ UpdateOrder order_without_ties(const History& history) {
   return order;
 }
 
-/// Returns a model that is violated in the order of the versions, but not known to be violated without them. Null if there is none.
-const Model* contradicted_model(const History& history, const ReadOptions::Asked& asked) {
-  const UpdateOrder order = order_without_ties(history);
-  if (std::ranges::all_of(order, [](const std::vector<OpId>& updates) { return updates.size() < 2; })) return nullptr;
+std::vector<const Model*> models_that_order_writes(const History& history, const ReadOptions::Asked& asked) {
   std::vector<const Model*> models = asked.models;
   if (models.empty()) {
     std::ranges::copy(history.transactional() ? transaction_models() : operation_models(), std::back_inserter(models));
     models.insert(models.end(), {&kBoundedStaleness, &kEventual});
   }
   std::erase_if(models, [](const Model* model) { return !versions::orders_writes(*model); });
+  return models;
+}
+
+/// A partial log of only reads has no other evidence than their versions. Returns a model that they violate, or null.
+const Model* model_contradicted_by_reads(const History& log, const ReadOptions::Asked& asked) {
+  const HistoryOrErrors declared = with_declared_versions(sub_history(log, all_operations(log)).history, {.version_order = true});
+  const std::vector<const Model*> models = models_that_order_writes(log, asked);
+  if (!declared || models.empty()) return nullptr;
+  const Model* weakest = nullptr;
+  for (const Verdict& verdict : trial_verdicts(*declared, models, asked)) {
+    if (verdict.answer == Answer::violated) weakest = verdict.model;
+  }
+  return weakest;
+}
+
+/// Returns a model that is violated in the order of the versions, but not known to be violated without them. Null if there is none.
+const Model* contradicted_model(const History& history, const ReadOptions::Asked& asked) {
+  const UpdateOrder order = order_without_ties(history);
+  if (std::ranges::all_of(order, [](const std::vector<OpId>& updates) { return updates.size() < 2; })) return nullptr;
+  std::vector<const Model*> models = models_that_order_writes(history, asked);
   remove_fitting_models(BaseRelations(history), order, models);
   const auto keep_if = [&](const History& checked, const auto& is_kept) {
     if (models.empty()) return;
@@ -91,8 +110,10 @@ std::optional<InputError> question_about_versions(const Loaded& loaded, const Re
   if (history.object() != Object::register_ || history.has_scans()) return std::nullopt;
   if (!is_for_check_command(options) || !is_users_log(loaded) || declines_versions(options)) return std::nullopt;
   ReadOptions::Asked asked = *options.asked;
-  const std::optional<History> part = asked.part ? std::exchange(asked.part, nullptr)(history) : std::nullopt;
-  const Model* const model = contradicted_model(part ? *part : history, asked);
+  const auto is_update = [&](OpId op) { return history.kind(op) != Kind::read; };
+  const bool is_probe = is_declared_partial(history.header()) && first_operation(history, is_update) == kNoOp;
+  const std::optional<History> part = asked.part && !is_probe ? std::exchange(asked.part, nullptr)(history) : std::nullopt;
+  const Model* const model = is_probe ? model_contradicted_by_reads(history, asked) : contradicted_model(part ? *part : history, asked);
   if (model == nullptr) return std::nullopt;
   UserCommand trusting = command_for_input(options, options.file.empty() ? "FILE" : options.file);
   trusting.options.push_back({"--version-order", "--version-order"});

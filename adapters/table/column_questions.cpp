@@ -63,9 +63,11 @@ std::string Columns::ask_for(const std::vector<Field>& fields, const std::vector
     const auto& [clio, name] = reading.mapping.emplace_back(name_of(field), hinted(field, columns));
     reading.condition += (reading.condition.empty() ? "" : " and ") + (name.empty() ? "a column" : shown(name)) + " contains the " + clio;
   }
+  const bool lacks_values = fields == std::vector{Field::value} || fields == std::vector{Field::result};
+  const std::string by_versions = lacks_values && has(Field::version) ? choice("To judge by the versions alone, add --version-order") : "";
   const auto is_named = [](const auto& pair) { return !pair.second.empty(); };
-  if (std::ranges::any_of(reading.mapping, is_named)) return offer(options_, {reading});
-  return choice("Specify the mapping with " + tried_option(options_, reading.mapping));
+  if (std::ranges::any_of(reading.mapping, is_named)) return offer(options_, {reading}) + by_versions;
+  return by_versions + choice("Specify the mapping with " + tried_option(options_, reading.mapping));
 }
 
 std::string Columns::missing() const {

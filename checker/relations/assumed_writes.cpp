@@ -19,6 +19,7 @@
 #include "checker/history/parts.hpp"
 #include "checker/history/versions.hpp"
 #include "checker/support/assert.hpp"
+#include "checker/history/final_reads.hpp"
 
 namespace clio {
 namespace {
@@ -168,17 +169,21 @@ class Completion {
     }
     std::ranges::sort(events);
     ValueId value = log_.initial(key);
-    std::optional<std::int64_t> logged;  // the version of the logged update that wrote `value`
+    OpId logged = kNoOp;  // the logged update that wrote `value`
     std::optional<std::int64_t> assumed;  // the version of the read for which a write of `value` was assumed
     const auto is_unversioned = [&](OpId op) { return relations_.writes(op) && !versions::of_update(log_, op); };
     const bool knows_all_versions = std::ranges::none_of(relations_.on_key(key), is_unversioned);
     for (const auto& [version, event, op] : events) {
       if (event == Event::update) {
-        value = log_.value(op), logged = version, assumed = std::nullopt;
+        value = log_.value(op), logged = op, assumed = std::nullopt;
         continue;
       }
-      if (logged == version) continue;  // that update is its source, or else the store is wrong
       const ValueId seen = value_seen_by(log_, op);
+      if (logged != kNoOp && log_.version(logged) == version) {  // that update is its source, unless it changed nothing
+        const bool may_have_come_later = !log_.timed() || log_.response(op) - log_.header().clock_uncertainty <= log_.call(logged);
+        if (repeats && seen == value && may_have_come_later && !std::exchange(assumed, version)) readers_.push_back(op);
+        continue;
+      }
       const bool has_assumed_source = knows_all_versions ? assumed.has_value() : assumed == version;
       const bool is_explained = seen == value && (has_assumed_source || !repeats);
       const bool may_be_missing = repeats || (seen != log_.initial(key) && !is_refused(op));
@@ -186,11 +191,12 @@ class Completion {
       const auto writers = relations_.writers(relations_.read_cell(op));
       const bool has_unversioned_writer = std::ranges::any_of(writers, is_unversioned);
       if (repeats || !has_unversioned_writer) readers_.push_back(op);
-      value = seen, logged = std::nullopt, assumed = version;
+      value = seen, logged = kNoOp, assumed = version;
     }
   }
 
   /// Until the deadline, the missing writes may be in progress. After it, a read can see one until a logged write has replaced it.
+  /// Under `eventual`, an older write may win, so a final read can always see one.
   void add_near_the_start(KeyId key) {
     assumed_.may_repeat = true;
     const Time slack = saturated_sum(log_.header().staleness.value_or(0), log_.header().clock_uncertainty);
@@ -204,7 +210,7 @@ class Completion {
       if (!observes_value(relations_, op)) continue;
       if (log_.timed() && log_.call(op) <= settled) {
         readers_.push_back(op);
-      } else if (has_no_writer(relations_, op) || (log_.timed() && (log_.call(op) <= replaced || returned_before_its_writes(op)))) {
+      } else if (has_no_writer(relations_, op) || std::ranges::binary_search(final_reads_, op) || (log_.timed() && (log_.call(op) <= replaced || returned_before_its_writes(op)))) {
         add_once_for(op);
       }
     }
@@ -229,26 +235,58 @@ class Completion {
            "update, and add --version-order";
   }
 
+  /// True if the key has no other old value, and all reads of this one began before anything else on the key returned. The write and its
+  /// reads can then come first, so its deadline cannot cause a violation.
+  [[nodiscard]] bool may_come_first(OpId read) const {
+    Time last_call = first_call_, first_return = kNever;
+    for (const OpId op : relations_.on_key(log_.key(read))) {
+      const bool observes = observes_value(relations_, op), sees_it = observes && relations_.read_cell(op) == relations_.read_cell(read);
+      if (observes && !sees_it && relations_.is_initial(relations_.read_cell(op))) return false;
+      if (sees_it) last_call = std::max(last_call, log_.call(op));
+      if (!sees_it || relations_.writes(op)) first_return = std::min(first_return, log_.response(op));
+    }
+    return last_call < first_return;
+  }
+
+  /// By key: whether its assumed writes must have ended by the deadline.
+  [[nodiscard]] std::vector<bool> keys_with_deadline() const {
+    std::vector<bool> has_deadline(log_.key_count()), has_write(log_.key_count());
+    if (partial_ != Partial::start || !log_.timed()) return has_deadline;
+    for (const OpId read : readers_) {
+      const std::size_t key = index(log_.key(read));
+      has_deadline[key] = has_write[key] || log_.header().version_order || !may_come_first(read);
+      has_write[key] = true;
+    }
+    return has_deadline;
+  }
+
   /// A write that is known to have ended needs a process of its own. Writes without a known outcome precede nothing, so they share one.
-  [[nodiscard]] Operation write_for(OpId read, std::size_t number, HistoryBuilder& builder) const {
-    const bool has_ended = partial_ == Partial::start && log_.timed();
+  [[nodiscard]] Operation write_for(OpId read, std::size_t number, bool has_ended, HistoryBuilder& builder) {
     const ValueId value = value_seen_by(log_, read);
     return {.kind = value == kNull ? Kind::erase : Kind::write,
             .status = has_ended ? Status::ok : Status::unknown,
             .process = builder.process(Value(std::string(kAssumedProcess) + (has_ended ? " " + std::to_string(number) : "") + ")")),
-            .key = builder.key(log_.key_name(log_.key(read))),
+            .key = key_in(builder, log_.key(read)),
             .value = builder.value(log_.value_at(value)),
             .call = first_call_,
             .response = has_ended ? deadline_ : kNever};
   }
 
+  [[nodiscard]] KeyId key_in(HistoryBuilder& builder, KeyId key) {
+    std::optional<KeyId>& known = new_keys_[index(key)];
+    if (!known) known = builder.key(log_.key_name(key));
+    return *known;
+  }
+
   /// A timed-out compare-and-set becomes a write, because the value that it expected may be missing too.
-  [[nodiscard]] Operation copy_of(OpId op, HistoryBuilder& builder) const {
+  [[nodiscard]] Operation copy_of(OpId op, HistoryBuilder& builder) {
     Operation row = log_.at(op);
     if (row.kind == Kind::cas && row.status == Status::unknown)
       row.kind = row.value == kNull ? Kind::erase : Kind::write, row.expected = kNull;
-    row.process = builder.process(log_.process_name(row.process));
-    row.key = builder.key(log_.key_name(row.key));
+    std::optional<ProcessId>& process = new_processes_[index(row.process)];
+    if (!process) process = builder.process(log_.process_name(row.process));
+    row.process = *process;
+    row.key = key_in(builder, row.key);
     row.value = builder.value(log_.value_at(row.value));
     row.expected = builder.value(log_.value_at(row.expected));
     if (row.node != kNoNode) row.node = builder.node(log_.node_name(row.node));
@@ -269,10 +307,11 @@ class Completion {
     const std::vector<OpId> operations = all_operations(log_);
     std::size_t first_free_id = 0, added = 0;
     for (const OpId op : operations) first_free_id = std::max(first_free_id, index(log_.id_in_file(op)) + 1);
+    const std::vector<bool> has_deadline = keys_with_deadline();
     std::vector<OpId> ids;
     for (const OpId op : operations) {
       for (; added < readers_.size() && (partial_ == Partial::start || readers_[added] == op); ++added) {
-        builder.add(write_for(readers_[added], added + 1, builder));
+        builder.add(write_for(readers_[added], added + 1, has_deadline[index(log_.key(readers_[added]))], builder));
         ids.push_back(id_at<OpId>(first_free_id + added));
       }
       if (is_omitted_[index(op)]) continue;
@@ -287,11 +326,14 @@ class Completion {
   const BaseRelations relations_;
   const Partial partial_;
   const KeyValues refused_ = values_of_refused_updates(log_);
+  const std::vector<OpId> final_reads_ = final_reads(log_).reads;
   Time first_call_ = 0, deadline_ = 0;  // under `start`, the missing operations lie between them
   std::vector<bool> is_omitted_;
   std::vector<bool> has_assumed_write_ = std::vector<bool>(relations_.cell_count());
   std::vector<OpId> readers_;  // for each assumed write, a read that needs it
   Assumed assumed_;
+  std::vector<std::optional<ProcessId>> new_processes_{log_.process_count()};
+  std::vector<std::optional<KeyId>> new_keys_{log_.key_count()};
 };
 
 }  // namespace

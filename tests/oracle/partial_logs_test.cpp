@@ -94,6 +94,14 @@ TEST_F(PartialLogs, OfAValidHistoryWithVersionsAreNeverViolated) {
   EXPECT_GT(excused_[kSequential.id], 50);
 }
 
+TEST_F(PartialLogs, NeedNoSessionForEachOldValue) {
+  Plan plan{.timed = true};
+  for (int key = 0; key < 100; ++key) plan.steps.push_back({.kind = Kind::read, .key = key, .value = 7, .call = 2 * key, .response = 2 * key + 1});
+  const History completed = with_assumed_writes(history_of(plan), Partial::start);
+  EXPECT_EQ(completed.header().assumed->writes, 100U);
+  EXPECT_EQ(completed.process_count(), 2U);
+}
+
 /// The definition: tries every set of missing writes that the declaration allows, each by a client of its own.
 bool some_completion_satisfies(Plan plan, const Model& model, const Step& missing, const std::vector<std::pair<int, int>>& candidates,
                                std::size_t next = 0) {

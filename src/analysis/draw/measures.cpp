@@ -21,6 +21,7 @@
 #include "src/support/text/words.hpp"
 #include "checker/history/assumed.hpp"
 #include "checker/history/parts.hpp"
+#include "adapters/load/single_times.hpp"
 
 namespace clio::draw {
 namespace {
@@ -226,7 +227,7 @@ std::vector<Chart> charts_of(const History& history, const std::optional<Stalene
   if (staleness && staleness->reads > 0) add_staleness(*staleness, options.unit, charts);
   const bool places = times_are_places(history);
   if (places) std::erase_if(charts, [](const Chart& chart) { return chart.id == "staleness-time"; });
-  if (!history.timed() || history.empty() || places) return charts;
+  if (!history.timed() || history.empty() || places || has_single_times(history)) return charts;
   const auto add_times_of = [&](const History& log) {
     add_percentiles(log, options.unit, charts);
     add_over_time(log, options, charts);

@@ -26,6 +26,8 @@ bool may_be_initial(const BaseRelations& relations, ValueId value) {
   return first_operation(log, contradicts) == kNoOp;
 }
 
+bool has_unused_versions(const History& log) { return !log.columns().version.empty() && !log.header().version_order; }
+
 }  // namespace
 
 std::optional<History> completed_if_partial(const History& log) {
@@ -46,7 +48,8 @@ std::optional<InputError> question_about_missing_writes(const BaseRelations& rel
   }
   if (may_be_initial(relations, observed_value(log, read)) && !value.is_object())
     offer("If every key begins with that value, add --initial " + shell_quoted(value.to_json()));
-  offer("If the log begins in the middle of a run, add --partial start");
+  if (has_unused_versions(log)) offer("If the versions give the order of each key's values, add --version-order --partial writes");
+  offer("If the log begins in the middle of a run and lacks nothing else, add --partial start");
   offer("If any line may be missing, add --partial writes");
   offer("If the log has every write, add --complete");
   return InputError{log.line(read), text};
@@ -73,6 +76,7 @@ Warning warning_on_assumed_writes(const History& history) {
   }
   if (assumed.omitted != 0)
     text += ". It did not check " + counted(assumed.omitted, "result") + " that a missing update could always explain";
+  if (assumed.writes != 0 && has_unused_versions(history)) text += ". To order them by the versions that were read, add --version-order";
   return {"assumed-writes", text};
 }
 

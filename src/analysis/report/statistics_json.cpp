@@ -7,6 +7,7 @@
 #include "checker/history/user_object.hpp"
 #include "src/analysis/report/asynchrony_report.hpp"
 #include "src/analysis/report/json.hpp"
+#include "adapters/load/single_times.hpp"
 
 namespace clio {
 namespace {
@@ -57,7 +58,7 @@ std::string statistics_json(const std::string& path, const History& history, con
   }
   if (history.transactional()) json["transactions"] = outcomes_json(statistics.transactions_by_status);
   const bool clocked = history.timed() && !history.empty() && !times_are_places(history);
-  if (clocked) json["times"] = times_json(statistics);
+  if (clocked && !has_single_times(history)) json["times"] = times_json(statistics);
   if (measured.staleness) {
     json["staleness"] = staleness_json(*measured.staleness, measured.atomicity);
     if (!clocked) json["staleness"]["time_max"] = 0;

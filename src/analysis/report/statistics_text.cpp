@@ -9,6 +9,7 @@
 #include "checker/history/user_object.hpp"
 #include "src/analysis/report/asynchrony_report.hpp"
 #include "src/support/text/words.hpp"
+#include "adapters/load/single_times.hpp"
 
 namespace clio {
 namespace {
@@ -55,6 +56,13 @@ std::string kinds(const Statistics& statistics) {
 std::string latency(std::string_view of, const Spread& spread) {
   return std::string(of) + ": p50 " + std::to_string(spread.p50) + ", p90 " + std::to_string(spread.p90) + ", p99 " + std::to_string(spread.p99) + ", max " +
          std::to_string(spread.max);
+}
+
+std::string assumed_rows(const Palette& palette, const Header& header) {
+  std::string text = row(palette, "assumed", counted(header.assumed->writes, "write") + " that the log lacks");
+  if (header.partial == Partial::unsaid) text += row(palette, "", "declare the gap with --partial, or pass --complete");
+  if (!header.assumed->untested.empty()) text += row(palette, "", "keys that may repeat values are not measured");
+  return text;
 }
 
 std::string times(const Palette& palette, const Statistics& statistics, bool transactional) {
@@ -112,7 +120,7 @@ std::string statistics_text(const std::string& path, const History& history, con
   std::string text = palette.strong(printable(path));
   if (!history.header().name.empty()) text += palette.faint("  " + printable(history.header().name));
   text += "\n" + row(palette, "operations", outcomes(statistics.by_status));
-  if (completed) text += row(palette, "assumed", counted(completed->header().assumed->writes, "write") + " that the log lacks");
+  if (completed) text += assumed_rows(palette, completed->header());
   if (history.transactional()) text += row(palette, "transactions", outcomes(statistics.transactions_by_status));
   if (history.object() != Object::register_) text += row(palette, "object", std::string(object_name(history.header())));
   if (history.empty()) return text;
@@ -122,7 +130,7 @@ std::string statistics_text(const std::string& path, const History& history, con
   if (history.node_count() > 0)
     text += row(palette, "nodes", shares<NodeId>(statistics.by_node, [&](NodeId id) { return history.node_name(id); }));
   const bool places = times_are_places(history);
-  text += places ? row(palette, "times", "none: the file's order is used instead") : history.timed() ? times(palette, statistics, history.transactional()) : row(palette, "times", "none");
+  text += places ? row(palette, "times", "none: the file's order is used instead") : has_single_times(history) ? row(palette, "times", "one for each request") : history.timed() ? times(palette, statistics, history.transactional()) : row(palette, "times", "none");
   if (staleness) text += staleness_rows(palette, *staleness, places, history.header().time_unit) + row(palette, "k-atomicity", k_text(atomicity));
   for (const NumberText& number : asynchrony_text(completed ? *completed : history, asynchrony)) {
     for (std::size_t i = 0; i < number.lines.size(); ++i) text += row(palette, i == 0 ? number.label : "", printable(number.lines[i]));

@@ -122,7 +122,7 @@ bool tests_nothing(const Judgement& judgement) {
 std::string_view gap_in_times(const History& history) {
   if (history.empty() || history.header().typed.as != Typed::As::nothing) return {};
   if (!history.timed()) return "not checked without call and return times, so reads may be stale";
-  return find_note(history.header(), kSingleTimeNote) == nullptr ? "" : "only partly checked with one time for each request, so reads may be stale";
+  return !has_single_times(history) ? "" : "only partly checked with one time for each request, so reads may be stale";
 }
 
 /// The answer of a classification: a line for each of what holds, what is violated and what is undecided.

@@ -151,6 +151,24 @@ TEST_F(PartialLog, WithVersionsMayHaveDeletesWithoutThem) {
   EXPECT_EQ(check("linearizable", first + "p,read,x,,0,2,3\n", {"--version-order"}), 0) << said_;
 }
 
+TEST_F(PartialLog, OfAProbeLeadsToItsVersions) {
+  const std::string probe = "client,op,key,value,revision,start,end\np,get,k,blue,32,0,1\np,get,k,red,31,2,3\n";
+  for (const std::vector<std::string>& options : {std::vector<std::string>{}, {"--partial", "writes"}, {"--partial", "start"}}) {
+    EXPECT_EQ(check("monotonic-reads", probe, options), 2);
+    EXPECT_TRUE(said("--version-order"));
+  }
+  EXPECT_EQ(check("monotonic-reads", "client,op,key,revision,start,end\np,get,k,32,0,1\n"), 2);
+  EXPECT_TRUE(said("--version-order"));
+}
+
+TEST_F(PartialLog, IsMeasuredWithoutItsAssumedWrites) {
+  ASSERT_EQ(check("sequential", window_), 2);
+  EXPECT_EQ(run({"stats", "--json", "--partial", "start", log_}), 0);
+  EXPECT_TRUE(said(R"("operations":3,"processes":2)") && said(R"("assumed_writes":1)"));
+  EXPECT_EQ(run({"stats", log_}), 0);
+  EXPECT_TRUE(said("declare the gap with --partial"));
+}
+
 TEST_F(PartialLog, OfAnotherObjectIsRefused) {
   EXPECT_EQ(check("linearizable", "a,enqueue,q,1,0,1\nb,dequeue,q,2,2,3\n", {"--partial", "writes"}), 2);
   EXPECT_TRUE(said("--partial cannot be applied: it supports only registers"));

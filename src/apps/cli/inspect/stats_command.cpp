@@ -105,6 +105,8 @@ class StatsCommand final : public Command {
     limits.progress->phase = "counting";
     const History& log = loaded->history;
     MeasuredHistory measured{.statistics = statistics_of(log), .completed = completed_if_partial(log)};
+    const auto doubt = log.header().partial == Partial::unsaid ? question_about_missing_writes(BaseRelations(log)) : std::nullopt;
+    if (doubt) measured.completed = with_assumed_writes(log, Partial::unsaid);
     const History& history = measured.completed ? *measured.completed : log;
     const BaseRelations relations(history);
     measured.staleness = measure_staleness(relations);

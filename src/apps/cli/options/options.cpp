@@ -305,7 +305,7 @@ void SliceOptions::add(CLI::App& command) {
     Time number = 0;
     return read_number_text(text, number) ? std::string() : "\"" + text + "\" is not a 64-bit integer";
   };
-  command.add_option("--from", slice_.from, "Omit the reads that began before this time, and the keys that are not used from then on")->type_name("TIME")->group(kSlices)->check(time);
+  command.add_option("--from", slice_.from, "Omit the reads that began before this time, and the keys that are not used from then on. TIME is in the history's unit; for dates, that is nanoseconds since 1970")->type_name("TIME")->group(kSlices)->check(time);
   command.add_option("--to", slice_.to, "Omit the reads that began after this time, and the keys that are not used until then")->type_name("TIME")->group(kSlices)->check(time);
 }
 
