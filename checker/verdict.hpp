@@ -130,7 +130,7 @@ enum class FutureRead : std::uint8_t {
 struct Verdict {
   const Model* model = nullptr;
   Answer answer = Answer::unknown;
-  std::string reason;                            ///< why unknown
+  std::string reason;                            ///< why unknown, or what a pass needs
   bool applies = true;                           ///< false: no times, or the object is not judged for this model (answer is unknown)
   std::vector<OpId> witness;                     ///< satisfied, one order for everyone: the order (for `per_key` scopes key by key; over transactions each by its first operation); may be empty
   std::vector<std::uint32_t> snapshots;          ///< with a witness of prefix or snapshot isolation: how many transactions of it the snapshot of each holds

@@ -2,6 +2,7 @@
 #include "adapters/load/partial_logs.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -9,6 +10,30 @@
 #include "checker/relations/assumed_writes.hpp"
 
 namespace clio {
+namespace {
+
+/// Returns why the versions cannot stand for the values, if so.
+std::optional<InputError> why_values_are_needed(const History& log) {
+  std::map<std::int64_t, OpId> updates;
+  for (const OpId op : all_operations(log)) {
+    if (log.kind(op) == Kind::read || log.status(op) == Status::fail) continue;
+    if (!log.version(op) && log.kind(op) != Kind::erase && log.header().partial == Partial::nothing)
+      return InputError{log.line(op), "found a write with neither a value nor a version; add --partial writes"};
+    const auto [first, is_new] = updates.emplace(log.version(op).value_or(0), op);
+    if (!is_new && first->first != 0) return std::nullopt;  // each key counts its own versions
+  }
+  updates.erase(0);
+  const OpId read = first_operation(log, [&](OpId op) {
+    const auto update = updates.find(log.kind(op) == Kind::read ? log.version(op).value_or(0) : 0);
+    return update != updates.end() && (log.key(update->second) != log.key(op) || log.kind(update->second) == Kind::erase);
+  });
+  if (read == kNoOp) return std::nullopt;
+  return InputError{log.line(read),
+                    "found a read with the version of a delete or of another key's write, which may be its replica's "
+                    "position; log the values too"};
+}
+
+}  // namespace
 
 HistoryOrErrors with_declared_gaps(History history, const Format* format, const ReadOptions& options) {
   Partial partial = options.partial.value_or(history.header().partial);
@@ -27,6 +52,8 @@ HistoryOrErrors with_declared_gaps(History history, const Format* format, const 
   };
   if (is_declared_partial(history.header()) && !obstacle.empty()) return reject(obstacle);
   if (partial == Partial::start && options.wanted_key) return reject("a shard does not see when the log begins; use --partial writes");
+  const bool lacks_values = find_note(history.header(), kVersionsAsValuesNote) != nullptr;
+  if (const auto error = lacks_values ? why_values_are_needed(history) : std::nullopt) return Unexpected(std::vector{*error});
   return history;
 }
 

@@ -1,4 +1,5 @@
-// Only the versions of updates count, if the log has any. A read often records its replica's position, which says little about the value that it returned.
+// Only the versions of updates count, if the log has any. A read often records its replica's position, which says little about the value
+// that it returned.
 //
 // Tested by tests/apps/cli/write_order_test.cpp.
 #include "adapters/load/version_question.hpp"
@@ -14,11 +15,11 @@
 #include "adapters/load/weighing.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
+#include "adapters/versions/declared_versions.hpp"
 #include "base/text/plain_text.hpp"
+#include "checker/history/assumed.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/models/declared_versions.hpp"
-#include "adapters/versions/declared_versions.hpp"
-#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {

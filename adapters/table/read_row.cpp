@@ -259,7 +259,7 @@ std::string TableReader::read_given(Operation& row) {
   const Cell& text = cell(Field::value);
   const bool named = given(Field::value);
   if (!has_value(row.kind)) {
-    if (named && names::plain_word(text.text) != "true" && !outcome(text.text))
+    if (named && !has_versions_as_values() && names::plain_word(text.text) != "true" && !outcome(text.text))
       return "found a value for " + std::string(name_of(row.kind)) + " in the column " + shown(columns_[Field::value].name) +
              "; expected an empty cell, because this operation takes no value";
     return {};

@@ -15,6 +15,7 @@
 
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/load/moved_times.hpp"
+#include "adapters/load/partial_logs.hpp"
 #include "adapters/load/rereading.hpp"
 #include "adapters/load/unrecognised.hpp"
 #include "adapters/names/hints.hpp"
@@ -128,6 +129,7 @@ std::string TableReader::way_on(std::size_t line) {
   for (std::size_t c = 0; c < cells_.size(); ++c) {
     if (!cells_[c].text.empty()) row += " " + source_.names()[c] + "=" + shortened(cells_[c].text, kRowBytesMax / 3);
   }
+  if (source_.next(cells_) && source_.line() == line) return {};  // the line has several rows
   std::ranges::replace_if(row, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
   return "\n  your row:     " + shortened(row, kRowBytesMax) + "\n  a native line: " + std::string(format_samples().front().text) + "\n  " +
          std::string(kAboutConverters);
@@ -561,6 +563,8 @@ void TableReader::suggest_node_column(std::vector<std::size_t>& ignored) {
 
 void TableReader::write_notes() {
   Header& header = builder_.header();
+  if (has_versions_as_values())
+    add_note(header, {std::string(kVersionsAsValuesNote), "the log has no values, so each version stands for its value"});
   std::vector<std::size_t> left_out = unknown_;
   for (std::size_t c = 0; c < columns_.count(); ++c) {
     const Column& column = columns_[c];

@@ -53,6 +53,7 @@ std::string TableReader::read_version(Operation& row) {
     filled = column;
   }
   if (filled != Columns::kNone) clio::read_version(cells_[filled].text, row, builder_);
+  if (has_versions_as_values() && row.version == 0) row.value = kNull;  // the version of a missing key
   return {};
 }
 

@@ -201,6 +201,9 @@ class TableReader {
   void fill_calls();
   std::string read_point(Operation& row);
   std::string read_version(Operation& row);
+  [[nodiscard]] bool has_versions_as_values() const {
+    return columns_.has(Field::value) && columns_.of(Field::value) == columns_.of(Field::version);
+  }
   std::string add(const Operation& row);
   [[nodiscard]] std::string look_at_id(const Operation& row) const;
   std::string read_boundary(Statements::Boundary boundary);

@@ -15,6 +15,7 @@
 #include "checker/explain/impossible_read.hpp"
 #include "checker/explain/sentence.hpp"
 #include "checker/explain/version_order_story.hpp"
+#include "checker/history/assumed.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/grouped.hpp"
 #include "checker/history/read_of_scan.hpp"
@@ -26,7 +27,6 @@
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/wording/describe.hpp"
 #include "checker/wording/phrases.hpp"
-#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {

@@ -139,7 +139,7 @@ enum class Partial : std::uint8_t {
 /// What with_assumed_writes() has done to a partial log.
 struct Assumed {
   std::size_t writes = 0;
-  std::size_t omitted = 0;  ///< results that a missing update could always explain, apart from those of untested keys
+  std::size_t omitted = 0;  ///< results that a missing update could always explain, and operations of untested keys
   bool may_repeat = false;  ///< further missing writes may explain any violation of a model without real time
   std::string untested;     ///< why no model can count as satisfied; empty if they can
 

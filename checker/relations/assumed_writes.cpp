@@ -10,35 +10,44 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
-#include <set>
 #include <tuple>
 #include <utility>
 #include <vector>
 
+#include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/versions.hpp"
 #include "checker/support/assert.hpp"
-#include "checker/history/final_reads.hpp"
 
 namespace clio {
 namespace {
 
-using KeyValues = std::set<std::pair<KeyId, ValueId>>;
-
-/// The values of writes that failed. A read of such a value is an anomaly, not a sign of a missing write. A cas is different: it often
-/// fails because another client has just written the same value.
-KeyValues values_of_refused_updates(const History& log) {
-  KeyValues values;
-  for (std::size_t i = 0; i < log.size(); ++i) {
-    const OpId op = id_at<OpId>(i);
-    const bool is_write = log.kind(op) == Kind::write || log.kind(op) == Kind::erase;
-    if (is_write && log.status(op) == Status::fail) values.emplace(log.key(op), log.value(op));
-  }
-  return values;
-}
-
 ValueId value_seen_by(const History& log, OpId op) { return log.kind(op) == Kind::cas ? log.expected(op) : log.value(op); }
+
+/// A read of a failed write's value is an anomaly, not a sign of a missing write. A cas is different: it often fails because another client
+/// has just written the same value.
+class FailedWrites {
+ public:
+  explicit FailedWrites(const History& log) : log_(log) {
+    for (const OpId op : all_operations(log)) {
+      if (log.status(op) != Status::fail || (log.kind(op) != Kind::write && log.kind(op) != Kind::erase)) continue;
+      const Time call = log.timed() ? log.call(op) : 0;
+      Time& first = first_calls_.try_emplace({log.key(op), log.value(op)}, call).first->second;
+      first = std::min(first, call);
+    }
+  }
+
+  [[nodiscard]] bool may_explain(OpId read) const {
+    const auto found = first_calls_.find({log_.key(read), value_seen_by(log_, read)});
+    return found != first_calls_.end() && (!log_.timed() || found->second <= log_.response(read));
+  }
+
+ private:
+  const History& log_;
+  std::map<std::pair<KeyId, ValueId>, Time> first_calls_;
+};
 
 bool observes_value(const BaseRelations& relations, OpId op) { return relations.reads(op) && !relations.reads_other(op); }
 
@@ -75,14 +84,12 @@ class Completion {
     std::erase_if(untested,
                   [&](KeyId key) { return std::ranges::none_of(relations_.on_key(key), [&](OpId op) { return relations_.reads(op); }); });
     for (const KeyId key : untested) {
-      for (const OpId op : relations_.on_key(key)) is_omitted_[index(op)] = true;
+      for (const OpId op : relations_.on_key(key)) omit(op);
     }
     if (!untested.empty()) assumed_.untested = about_untested(untested);
-    const bool may_lack_deletes =
-        partial_ == Partial::unsaid && first_operation(log_, [&](OpId op) { return is_delete(op); }) != kNoOp;
     for (const OpId op : all_operations(log_)) {
       if (relations_.reads_other(op)) omit(op);  // it found some other value, which a missing write may always have left
-      if (may_lack_deletes && found_nothing(op)) omit(op);
+      if (partial_ == Partial::unsaid && has_delete_ && found_nothing(op)) omit(op);
     }
     return built();
   }
@@ -122,7 +129,8 @@ class Completion {
   [[nodiscard]] std::vector<bool> keys_that_may_repeat(const std::vector<KeyId>& keys) const {
     const bool has_updates = first_operation(log_, [&](OpId op) { return relations_.writes(op); }) != kNoOp;
     std::vector<bool> repeats;
-    for (const KeyId key : keys) repeats.push_back(shows_repeats(key) || (!has_updates && has_versions(key)));
+    for (const KeyId key : keys)
+      repeats.push_back(shows_repeats(key) || (!has_updates && (partial_ == Partial::unsaid || has_versions(key))));
     const bool some_repeat = std::ranges::contains(repeats, true);
     if (partial_ == Partial::start)
       return std::vector<bool>(keys.size(), some_repeat || std::ranges::contains(keys_with_shared_values(), true));
@@ -147,12 +155,28 @@ class Completion {
     return log_.header().version_order && std::ranges::none_of(operations, lacks_one) && std::ranges::any_of(operations, has_one);
   }
 
-  [[nodiscard]] bool is_refused(OpId read) const { return refused_.contains({log_.key(read), value_seen_by(log_, read)}); }
-
   void add_by_values(KeyId key) {
     for (const OpId op : relations_.on_key(key)) {
-      if (observes_value(relations_, op) && has_no_writer(relations_, op) && !is_refused(op)) add_once_for(op);
+      if (observes_value(relations_, op) && has_no_writer(relations_, op) && !failed_.may_explain(op)) add_once_for(op);
     }
+  }
+
+  /// A missing delete explains a read that found nothing and has no version, so most such reads are omitted. If the key's version is no
+  /// higher afterwards, the read stays and gets a delete. Returns true if any does.
+  bool add_deletes(KeyId key) {
+    const std::size_t writes = readers_.size();
+    std::optional<std::int64_t> before;
+    std::vector<OpId> waiting;
+    for (const OpId op : relations_.on_key(key)) {
+      const bool observes = observes_value(relations_, op);
+      const auto version = observes ? version_seen_by(op) : versions::of_update(log_, op);
+      if (observes && !version) waiting.push_back(op);
+      if (!version) continue;
+      for (const OpId read : std::exchange(waiting, {})) version <= before ? readers_.push_back(read) : omit(read);
+      before = version;
+    }
+    for (const OpId read : waiting) omit(read);
+    return readers_.size() != writes;
   }
 
   /// Follows the key's states in the order of their versions. A read may have a higher version than the write that it saw.
@@ -161,19 +185,23 @@ class Completion {
     std::vector<std::tuple<std::int64_t, Event, OpId>> events;
     for (const OpId op : relations_.on_key(key)) {
       if (const auto version = versions::of_update(log_, op)) events.emplace_back(*version, Event::update, op);
-      if (!observes_value(relations_, op)) continue;
-      if (const auto version = version_seen_by(op))
-        events.emplace_back(*version, Event::read, op);
-      else if (repeats)
-        omit(op);  // it found nothing, perhaps after a missing delete
+      const auto version = observes_value(relations_, op) ? version_seen_by(op) : std::nullopt;
+      if (version) events.emplace_back(*version, Event::read, op);
     }
     std::ranges::sort(events);
     ValueId value = log_.initial(key);
-    OpId logged = kNoOp;  // the logged update that wrote `value`
+    OpId logged = kNoOp;                  // the logged update that wrote `value`
     std::optional<std::int64_t> assumed;  // the version of the read for which a write of `value` was assumed
     const auto is_unversioned = [&](OpId op) { return relations_.writes(op) && !versions::of_update(log_, op); };
-    const bool knows_all_versions = std::ranges::none_of(relations_.on_key(key), is_unversioned);
+    const bool has_assumed_deletes = repeats && add_deletes(key);
+    bool knows_all_versions = !has_assumed_deletes && std::ranges::none_of(relations_.on_key(key), is_unversioned);
     for (const auto& [version, event, op] : events) {
+      if (event == Event::update && repeats &&
+          log_.value(op) == value) {  // it may have changed nothing, and report a missing line's version
+        loses_version_[index(op)] = true;
+        knows_all_versions = false, logged = kNoOp, assumed = std::nullopt;
+        continue;
+      }
       if (event == Event::update) {
         value = log_.value(op), logged = op, assumed = std::nullopt;
         continue;
@@ -186,7 +214,7 @@ class Completion {
       }
       const bool has_assumed_source = knows_all_versions ? assumed.has_value() : assumed == version;
       const bool is_explained = seen == value && (has_assumed_source || !repeats);
-      const bool may_be_missing = repeats || (seen != log_.initial(key) && !is_refused(op));
+      const bool may_be_missing = repeats || (has_delete_ && seen == kNull) || (seen != log_.initial(key) && !failed_.may_explain(op));
       if (is_explained || !may_be_missing) continue;
       const auto writers = relations_.writers(relations_.read_cell(op));
       const bool has_unversioned_writer = std::ranges::any_of(writers, is_unversioned);
@@ -210,7 +238,8 @@ class Completion {
       if (!observes_value(relations_, op)) continue;
       if (log_.timed() && log_.call(op) <= settled) {
         readers_.push_back(op);
-      } else if (has_no_writer(relations_, op) || std::ranges::binary_search(final_reads_, op) || (log_.timed() && (log_.call(op) <= replaced || returned_before_its_writes(op)))) {
+      } else if (has_no_writer(relations_, op) || std::ranges::binary_search(final_reads_, op) ||
+                 (log_.timed() && (log_.call(op) <= replaced || returned_before_its_writes(op)))) {
         add_once_for(op);
       }
     }
@@ -290,6 +319,7 @@ class Completion {
     row.value = builder.value(log_.value_at(row.value));
     row.expected = builder.value(log_.value_at(row.expected));
     if (row.node != kNoNode) row.node = builder.node(log_.node_name(row.node));
+    if (loses_version_[index(op)]) row.version = std::nullopt;
     row.has_ambiguous_version = false;  // build() decides that again
     return row;
   }
@@ -325,10 +355,12 @@ class Completion {
   const History& log_;
   const BaseRelations relations_;
   const Partial partial_;
-  const KeyValues refused_ = values_of_refused_updates(log_);
+  const FailedWrites failed_{log_};
+  const bool has_delete_ = first_operation(log_, [&](OpId op) { return is_delete(op); }) != kNoOp;
   const std::vector<OpId> final_reads_ = final_reads(log_).reads;
   Time first_call_ = 0, deadline_ = 0;  // under `start`, the missing operations lie between them
   std::vector<bool> is_omitted_;
+  std::vector<bool> loses_version_ = std::vector<bool>(log_.size());
   std::vector<bool> has_assumed_write_ = std::vector<bool>(relations_.cell_count());
   std::vector<OpId> readers_;  // for each assumed write, a read that needs it
   Assumed assumed_;
@@ -350,11 +382,11 @@ History with_assumed_writes(const History& log, Partial partial) {
 
 OpId first_unwritten_read(const BaseRelations& relations) {
   const History& log = relations.history();
-  std::optional<KeyValues> refused;
+  std::optional<FailedWrites> failed;
   return first_operation(log, [&](OpId op) {
     if (!observes_value(relations, op) || !has_no_writer(relations, op)) return false;
-    if (!refused) refused = values_of_refused_updates(log);
-    return !refused->contains({log.key(op), value_seen_by(log, op)});
+    if (!failed) failed.emplace(log);
+    return !failed->may_explain(op);
   });
 }
 

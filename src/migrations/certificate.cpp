@@ -8,10 +8,12 @@
 #include <string>
 #include <vector>
 
+#include "adapters/load/single_times.hpp"
 #include "adapters/objects/lua_object.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "checker/check.hpp"
 #include "checker/history/digest.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/support/number_text.hpp"
 #include "src/analysis/certificate/certificate.hpp"
 
@@ -53,12 +55,27 @@ std::optional<verify::Answer> accepted_on_plain_etcd(std::string_view certificat
   return answer;
 }
 
+/// Until 0.9.0, a log with one time for each request had no times.
+std::optional<verify::Answer> accepted_without_times(std::string_view certificate, const History& history) {
+  if (!has_single_times(history)) return std::nullopt;
+  const SubHistory untimed = retold(history, all_operations(history), history.header(), [&](Operation& row, HistoryBuilder& builder) {
+    builder.set_timed(false);
+    row.value = builder.value(history.value_at(row.value));
+    row.expected = builder.value(history.value_at(row.expected));
+  });
+  verify::Answer answer = verify::verify(untimed.history, certificate);
+  if (answer.outcome != verify::Ruling::accepted) return std::nullopt;
+  answer.message += "\nThe certificate ignores the log's times, which 'clio check' now uses.";
+  return answer;
+}
+
 }  // namespace
 
 verify::Answer migrated_certificate(std::string_view certificate, verify::Answer refusal, const Loaded& loaded, const std::string& path,
                                     ReadOptions reading) {
   if (auto answer = accepted_on_plain_etcd(certificate, loaded, path, std::move(reading))) return *std::move(answer);
   const History& history = loaded.history;
+  if (auto answer = accepted_without_times(certificate, history)) return *std::move(answer);
   const bool by_versions = certificate.contains("\nversion-order\n");
   History asked = with_version_order(changed_view(history, {}, history.header().clock_uncertainty), by_versions);
   if (history.has_scans() || !may_have_been_valid(asked, certificate)) return refusal;

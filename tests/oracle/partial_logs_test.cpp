@@ -35,7 +35,9 @@ bool meets_assumptions(const History& whole, const SubHistory& piece, const Hist
   const History& log = piece.history;
   const bool has_deadline = completed.header().partial == Partial::start && log.timed();
   const auto is_judged_by_versions = [&](KeyId key) {  // it shows a delete, so its missing updates may be anything
-    const auto deletes_it = [&](OpId op) { return whole.key(op) == key && whole.kind(op) == Kind::erase && whole.status(op) == Status::ok; };
+    const auto deletes_it = [&](OpId op) {
+      return whole.key(op) == key && whole.kind(op) == Kind::erase && whole.status(op) == Status::ok;
+    };
     return whole.header().version_order && std::ranges::any_of(piece.origin, deletes_it);
   };
   const auto breaks_one = [&](OpId op) {
@@ -96,7 +98,8 @@ TEST_F(PartialLogs, OfAValidHistoryWithVersionsAreNeverViolated) {
 
 TEST_F(PartialLogs, NeedNoSessionForEachOldValue) {
   Plan plan{.timed = true};
-  for (int key = 0; key < 100; ++key) plan.steps.push_back({.kind = Kind::read, .key = key, .value = 7, .call = 2 * key, .response = 2 * key + 1});
+  for (int key = 0; key < 100; ++key)
+    plan.steps.push_back({.kind = Kind::read, .key = key, .value = 7, .call = 2 * key, .response = 2 * key + 1});
   const History completed = with_assumed_writes(history_of(plan), Partial::start);
   EXPECT_EQ(completed.header().assumed->writes, 100U);
   EXPECT_EQ(completed.process_count(), 2U);
@@ -133,7 +136,10 @@ TEST_F(PartialLogs, AreJudgedAsDefined) {
     for (const Step& step : plan.steps) {
       if (step.kind != Kind::read && step.kind != Kind::cas) continue;
       const int seen = step.kind == Kind::cas ? step.expected : step.value;
-      const auto has_it = [&](const Step& other) { return (other.kind == Kind::cas ? other.status == Status::ok : other.kind != Kind::read) && other.key == step.key && other.value == seen; };
+      const auto has_it = [&](const Step& other) {
+        return (other.kind == Kind::cas ? other.status == Status::ok : other.kind != Kind::read) && other.key == step.key &&
+               other.value == seen;
+      };
       const bool is_new =
           seen != plan.initial && std::ranges::none_of(plan.steps, has_it) && !std::ranges::contains(candidates, std::pair(step.key, seen));
       if (assumed.may_repeat || is_new) candidates.emplace_back(step.key, seen);

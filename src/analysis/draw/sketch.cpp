@@ -10,12 +10,12 @@
 
 #include "adapters/formats/lecture/notation.hpp"
 #include "adapters/formats/lecture/pieces.hpp"
+#include "checker/history/assumed.hpp"
 #include "checker/wording/describe.hpp"
 #include "src/analysis/draw/renderers.hpp"
 #include "src/support/text/fitting.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
-#include "checker/history/assumed.hpp"
 
 namespace clio::draw {
 namespace {

@@ -10,8 +10,8 @@
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/wording/describe.hpp"
-#include "src/support/text/words.hpp"
 #include "checker/wording/words.hpp"
+#include "src/support/text/words.hpp"
 
 namespace clio {
 namespace {
@@ -88,8 +88,7 @@ std::string some_operations(const History& history, const std::vector<OpId>& ope
   std::vector<std::string> names;
   for (std::size_t i = 0; i < std::min(operations.size(), kNamed); ++i) {
     const std::uint32_t line = history.line(operations[i]);
-    names.push_back(describe(history, operations[i]) +
-                    (line != 0 ? in_line(line) : " (" + Words(history, {}).number(operations[i]) + ")"));
+    names.push_back(describe(history, operations[i]) + (line != 0 ? in_line(line) : " (" + Words(history, {}).number(operations[i]) + ")"));
   }
   if (operations.size() > kNamed) names.push_back(std::to_string(operations.size() - kNamed) + " more");
   return listed(names);

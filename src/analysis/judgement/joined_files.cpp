@@ -26,6 +26,7 @@
 #include "base/text/digits.hpp"
 #include "base/text/look_alike.hpp"
 #include "base/text/shell_word.hpp"
+#include "checker/history/assumed.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
@@ -35,7 +36,6 @@
 #include "src/analysis/judgement/violations.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
-#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {

@@ -71,13 +71,11 @@ Warning warning_on_assumed_writes(const History& history) {
     text += ", and that no missing update deletes a key or repeats one of its values";
     text += history.header().version_order ? ", unless the key shows that and has versions" : "";
   } else {
-    text += history.timed() ? ". It assumed that the missing operations took no longer than the slowest one in the log" : "";
-    text += assumed.may_repeat ? "" : ". Unless the log shows a repeated value or a delete, it assumed that they have none";
+    text += history.timed() ? ", none slower than its slowest operation" : "";
+    text += assumed.may_repeat ? "" : ". Their values are new, unless the log shows repeats or deletes";
   }
-  if (assumed.omitted != 0)
-    text += ". It did not check " + counted(assumed.omitted, "result") + " that a missing update could always explain";
-  if (assumed.writes != 0 && has_unused_versions(history)) text += ". To order them by the versions that were read, add --version-order";
-  return {"assumed-writes", text};
+  if (assumed.writes != 0 && has_unused_versions(history)) text += ". To use the versions of the reads, add --version-order";
+  return {"assumed-writes", text, text};  // the verdicts depend on all of it
 }
 
 }  // namespace clio

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "adapters/load/moved_times.hpp"
+#include "checker/history/assumed.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
@@ -19,7 +20,6 @@
 #include "src/analysis/report/json.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
-#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {

@@ -180,6 +180,7 @@ std::string judgement_json(const Judgement& judgement, const JsonOptions& option
   json["keys"] = history.key_count();
   json["pending"] = logged.pending;
   if (history.header().assumed) json["assumed_writes"] = history.header().assumed->writes;
+  if (history.header().assumed) json["unchecked_operations"] = history.header().assumed->omitted;
   if (!options.shard.empty()) json["gaps"] = gaps_of(history, std::array{&kBoundedStaleness});  // the only one of theirs with a need of its own
   json["strongest"] = OrderedJson::array();
   for (const Model* model : judgement.strongest) json["strongest"].push_back(model->id);

@@ -4,10 +4,10 @@
 #include <nlohmann/json.hpp>
 
 #include "adapters/lint.hpp"
+#include "adapters/load/single_times.hpp"
 #include "checker/history/user_object.hpp"
 #include "src/analysis/report/asynchrony_report.hpp"
 #include "src/analysis/report/json.hpp"
-#include "adapters/load/single_times.hpp"
 
 namespace clio {
 namespace {

@@ -39,6 +39,8 @@ std::string sizes(const History& history) {
   if (history.transactional()) text += ", " + counted(history.transaction_count(), "transaction");
   if (history.object() != Object::register_) text.append(", object ").append(object_name(history.header()));
   if (pending > 0) text += ", " + std::to_string(pending) + " pending";
+  const std::optional<Assumed>& assumed = history.header().assumed;
+  if (assumed && assumed->omitted != 0) text += "; " + counted(assumed->omitted, "other operation") + " not checked because of the gaps";
   return text;
 }
 
@@ -80,7 +82,7 @@ std::string witness_text(const Judgement& judgement, const Verdict& verdict) {
   const std::size_t shown = std::min(verdict.witness.size(), kListedOperationsMax);
   for (std::size_t i = 0; i < shown; ++i) {
     const OpId op = verdict.witness[i];
-    text += "    " + (transactions ? transaction_text(history, op) : describe(history, op)) + "  operation " + place(judgement, op);
+    text += "    " + (transactions ? transaction_text(history, op) : describe(history, op)) + (is_assumed(history, op) ? "  assumed" : "  operation " + place(judgement, op));
     if (!verdict.snapshots.empty()) text += verdict.snapshots[i] == 0 ? std::string(", snapshot: empty") : ", snapshot: after commit " + std::to_string(verdict.snapshots[i]);
     text += "\n";
   }

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "checker/history/assumed.hpp"
 #include "checker/wording/describe.hpp"
 #include "checker/wording/words.hpp"
 #include "src/analysis/draw/sketch.hpp"
@@ -18,7 +19,6 @@
 #include "src/support/text/fitting.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
-#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {

@@ -147,7 +147,8 @@ TEST_F(PartialLog, MayLackDeletesAndRepeatsIfItShowsOthers) {
 
 TEST_F(PartialLog, WithVersionsMayHaveDeletesWithoutThem) {
   const std::string first = "client,op,key,value,version,start,end\np,read,x,a,3,0,1\n";
-  EXPECT_EQ(check("linearizable", first + "q,delete,x,,,10,11\np,read,x,a,7,20,21\n", {"--version-order", "--partial", "writes"}), 0) << said_;
+  EXPECT_EQ(check("linearizable", first + "q,delete,x,,,10,11\np,read,x,a,7,20,21\n", {"--version-order", "--partial", "writes"}), 0)
+      << said_;
   EXPECT_EQ(check("linearizable", first + "p,read,x,,0,2,3\n", {"--version-order"}), 0) << said_;
 }
 
@@ -167,6 +168,36 @@ TEST_F(PartialLog, IsMeasuredWithoutItsAssumedWrites) {
   EXPECT_TRUE(said(R"("operations":3,"processes":2)") && said(R"("assumed_writes":1)"));
   EXPECT_EQ(run({"stats", log_}), 0);
   EXPECT_TRUE(said("declare the gap with --partial"));
+}
+
+TEST_F(PartialLog, OfAProbeShowsAKeyThatVanishesAndReturnsUnchanged) {
+  const std::string vanishes = "client,op,key,value,version,start,end\np,read,x,a,1,0,1\np,read,x,,0,2,3\n";
+  EXPECT_EQ(check("linearizable", vanishes + "p,read,x,a,1,4,5\n", {"--version-order"}), 1) << said_;
+  EXPECT_EQ(check("linearizable", vanishes + "p,read,x,a,3,4,5\n", {"--version-order"}), 0) << said_;
+  EXPECT_TRUE(said("1 other operation not checked"));
+  EXPECT_EQ(check("linearizable", "p,read,x,up,0,1\np,read,x,down,2,3\np,read,x,up,4,5\n"), 2);
+}
+
+TEST_F(PartialLog, MayLackTheLineThatSharesAVersion) {
+  const std::string rows =
+      "client,op,key,value,version,start,end\na,write,x,1,1,0,1\na,delete,x,,2,2,3\nc,delete,x,,3,10,11\nb,read,x,,2,20,21\n";
+  EXPECT_EQ(check("linearizable", rows, {"--version-order", "--partial", "writes"}), 0) << said_;
+}
+
+TEST_F(PartialLog, BlamesNoFailedWriteThatCameAfterTheRead) {
+  EXPECT_EQ(
+      check("linearizable", "client,op,key,value,status,start,end\nb,read,x,5,ok,0,1\na,write,x,5,fail,10,11\n", {"--partial", "start"}),
+      0);
+}
+
+TEST_F(PartialLog, WithoutValuesMayHaveMissingKeysAndTimeoutsButNoPositions) {
+  const std::string first = "client,op,key,version,status,start,end\nb,read,x,0,ok,0,1\na,write,x,1,ok,2,3\n";
+  EXPECT_EQ(check("linearizable", first + "a,delete,x,2,ok,4,5\nb,read,x,0,ok,6,7\n", {"--version-order"}), 0) << said_;
+  const std::string timeout = first + "a,write,x,,timeout,4,5\nb,read,x,2,ok,6,7\n";
+  EXPECT_EQ(check("linearizable", timeout, {"--version-order", "--complete"}), 2) << said_;
+  EXPECT_EQ(check("linearizable", timeout, {"--version-order", "--partial", "writes"}), 0) << said_;
+  EXPECT_EQ(check("linearizable", first + "a,write,y,2,ok,4,5\nb,read,x,2,ok,6,7\n", {"--version-order", "--partial", "writes"}), 2);
+  EXPECT_TRUE(said("replica's position"));
 }
 
 TEST_F(PartialLog, OfAnotherObjectIsRefused) {

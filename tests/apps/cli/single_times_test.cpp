@@ -94,6 +94,15 @@ TEST_F(SingleTimes, ACertificateNeedsTheMeaningOfTheTime) {
   EXPECT_EQ(test::run_clio({"verify", "--columns", "return=ts", certificate, file}).status, 0);
 }
 
+TEST_F(SingleTimes, ACertificateThatIgnoresTheTimesStillVerifies) {
+  const std::string file = folder_.write("s.csv", std::string("client,op,key,value,start\n") + kCorrect),
+                    certificate = folder_.write("h.cert", "");
+  ASSERT_EQ(test::run_clio({"check", "-m", "sequential", "--certificate", certificate, "--columns", "ignore=start", file}).status, 0);
+  const test::Said said = test::run_clio({"verify", certificate, file});
+  EXPECT_EQ(said.status, 0);
+  EXPECT_TRUE(said.text.contains("ignores the log's times")) << said.text;
+}
+
 TEST_F(SingleTimes, TheHeadlineSaysThatRealTimeWasNotChecked) {
   for (const std::string& file : {log(kCorrect), folder_.write("n.csv", "client,op,key,value\na,put,x,1\nb,get,x,\n")}) {
     const test::Said said = test::run_clio({"check", file});

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "base/files/files.hpp"
+#include "checker/history/assumed.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/running_digest.hpp"
-#include "checker/history/assumed.hpp"
 
 namespace clio {
 namespace {
