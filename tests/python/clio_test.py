@@ -416,6 +416,11 @@ class JudgingTest(ClioTest):
         self.assertEqual(self.answers(history, ["sequential"])[0][1], "satisfied")
         self.assertEqual(self.answers(history, ["sequential"], version_order=True)[0][1], "violated")
 
+    def test_a_partial_log_may_lack_a_write(self):
+        history = [{"process": 0, "op": op, "key": "x", "value": value} for op, value in (("read", 7), ("write", 1), ("read", 1))]
+        self.assertEqual(self.answers(history, ["sequential"])[0][1], "violated")
+        self.assertEqual(self.answers(history, ["sequential"], partial="start")[0][1], "satisfied")
+
     def test_anomalies_are_rows_with_the_same_columns(self):
         steps = [("write", 1), ("write", 2), ("read", 1), ("read", 2), ("read", None)]
         history = [{"process": i, "op": op, "key": "x", "value": value, "call": 10 * i, "return": 10 * i + 1} for i, (op, value) in enumerate(steps)]

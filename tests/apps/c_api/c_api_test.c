@@ -66,6 +66,17 @@ static void text_is_loaded_and_judged(void) {
   clio_free_history(history);
 }
 
+static void a_log_is_declared_partial(void) {
+  const char *text = "P1: R(x)7 W(x)1 R(x)1\n";
+  clio_history *history = NULL;
+  EXPECT(clio_load_text(text, strlen(text), "lecture", &history, NULL) == CLIO_OK);
+  EXPECT(clio_check(history, "sequential", NULL, NULL) == CLIO_VIOLATED);
+  EXPECT(clio_declare_partial(history, "start", NULL) == CLIO_OK);
+  EXPECT(clio_check(history, "sequential", NULL, NULL) == CLIO_OK);
+  EXPECT(clio_declare_partial(history, "end", NULL) != CLIO_OK);
+  clio_free_history(history);
+}
+
 static void mistakes_are_answered(void) {
   clio_history *history = NULL;
   char *said = NULL;
@@ -205,6 +216,7 @@ int main(int argc, char **argv) {
   if (argc != 2) return EXIT_FAILURE;
   a_file_is_loaded_and_judged(argv[1]);
   text_is_loaded_and_judged();
+  a_log_is_declared_partial();
   mistakes_are_answered();
   the_catalogue_is_printed();
   objects_of_the_callers_are_judged();

@@ -109,12 +109,13 @@ TEST_F(PartialLog, GetsACertificateAndAListOfAnomalies) {
   for (const std::string& rows : {window_, stale_}) {
     EXPECT_EQ(check("linearizable", rows, {"--partial", "start", "--certificate", certificate}), rows == stale_ ? 1 : 0) << said_;
     EXPECT_EQ(run({"verify", certificate, log_}), 0) << said_;
+    EXPECT_EQ(run({"verify", "--partial", "start", certificate, log_}), 0) << said_;
     EXPECT_TRUE(said("under --partial start"));
   }
   EXPECT_EQ(check("linearizable", stale_, {"--partial", "start", "--anomalies", list}), 1);
   std::ifstream rows(list);
   std::string names, row;
-  EXPECT_TRUE(std::getline(rows, names) && std::getline(rows, row) && row.contains(",c,") && !std::getline(rows, row));
+  EXPECT_TRUE(std::getline(rows, names) && std::getline(rows, row) && row.contains(R"(,"c",)") && !std::getline(rows, row));
 }
 
 TEST_F(PartialLog, ThatIsJoinedGivesAnAssumedWriteNoPlace) {

@@ -2,6 +2,7 @@
 
 #include <ostream>
 #include <utility>
+#include <array>
 
 #include "base/files/input_text.hpp"
 #include "adapters/table/doubts.hpp"
@@ -68,7 +69,9 @@ class VerifyCommand final : public Command {
       return certificate.contains(digest(with_version_order(changed_view(history, {}, history.header().clock_uncertainty), certificate.contains("\nversion-order\n"))));
     };
     if (!why_not_partial(log).empty() || is_named(log)) return std::nullopt;
-    for (const Partial partial : {Partial::writes, Partial::start, Partial::unsaid}) {
+    std::array declarations{Partial::writes, Partial::start, Partial::unsaid};
+    if (log.header().partial == Partial::start) std::swap(declarations[0], declarations[1]);  // both may give the same history
+    for (const Partial partial : declarations) {
       if (History completed = with_assumed_writes(log, partial); is_named(completed)) return completed;
     }
     return std::nullopt;
