@@ -34,7 +34,7 @@ namespace clio {
 namespace {
 
 constexpr const char* kReading = "Reading files";
-constexpr const char* kSlices = "Selecting operations (this can hide violations, or cause false ones)";
+constexpr const char* kSlices = "Selecting operations (this can hide violations)";
 constexpr const char* kAsynchronous = "Asynchronous stores";
 constexpr const char* kLimits = "Limits";
 
