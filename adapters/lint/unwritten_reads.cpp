@@ -418,7 +418,7 @@ class Detective {
              what + "data that no operation in this history had written yet" + where + " found " + describe(value) +
                  "): was it left by an earlier run? If so, add --partial start, or declare each key's initial value, as in "
                  "--initial '{\"x\":1}'",
-             what + "data from outside this run; add --partial start if the store was not empty");
+             what + "data from outside this run; to allow it, add --partial start");
     }
   }
 

@@ -189,8 +189,8 @@ TEST(Lint, MessagesSayWhatIsMeant) {
             "2 initial reads found 0, which nobody had written yet (first: operation 0 on key x): if that is the initial value of the keys, declare it with --initial 0, or in the header");
   EXPECT_NE(message_of("initial-value", "P1: R(x)\"0\"").find("--initial '\"0\"',"), std::string::npos);
   EXPECT_EQ(message_of("earlier-data", "P1: R(x)7 R(y)8"),
-            "2 initial reads found data that no operation in this history had written yet (first: operation 0 on key x found 7): was it left by an earlier run? Start "
-            "each run with an empty store or new keys, or declare each key's initial value, as in --initial '{\"x\":1}'");
+            "2 initial reads found data that no operation in this history had written yet (first: operation 0 on key x found 7): was it left by an earlier run? If so, "
+            "add --partial start, or declare each key's initial value, as in --initial '{\"x\":1}'");
   EXPECT_EQ(message_of("number-and-text", "P1: W(x)1 R(x)\"1\""),
             "1 was written but \"1\" was read on key x (operation 1): a number never equals a string; did the recorder or the client convert one into the other?");
   EXPECT_EQ(message_of("other-key", "P1: W(b)16 W(c)1 R(c)16"), "16 was written to key b, but never to key c, yet operation 2 read it from that key: were keys mixed up, in the store or in the recording?");

@@ -361,7 +361,7 @@ class JudgingTest(ClioTest):
     def test_a_table_with_names_of_its_own(self):
         table = "who,did,item,amount\nann,save,x,1\nbob,fetch,x,2\n"
         columns = {"process": "who", "op": "did", "key": "item", "value": "amount", "write": "save", "read": "fetch"}
-        self.assertEqual(clio.check(table, "sequential", columns=columns).answer, "violated")
+        self.assertEqual(clio.check(table, "sequential", columns=columns, complete=True).answer, "violated")
 
     def test_objects_that_users_write(self):
         lease = ROOT / "docs" / "examples" / "lease.lua"

@@ -1,6 +1,6 @@
 // Flattens OTLP JSON into a table: each span is a row, and its attributes and those of its resource are the columns.
 //
-// The encoding is specified in opentelemetry-proto, docs/specification.md, "JSON Protobuf Encoding". Fields may come in any order, fields
+// The encoding is specified by the OTLP specification, under "JSON Protobuf Encoding". Fields may come in any order, fields
 // with default values may be omitted, and unknown fields must be ignored.
 // Cost: the text is scanned twice. All rows are kept in memory, because exporters do not write the spans in time order.
 // Tested by tests/adapters/spans_test.cpp and tests/fuzz/.

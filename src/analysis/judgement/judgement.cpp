@@ -253,10 +253,10 @@ void add_causes_and_counts(Judgement& judgement, const BaseRelations& relations,
 }  // namespace
 
 ReadOptions::Asked asked_of(const Question& question) {
-  const auto part = [slice = question.slice](const History& history) -> std::optional<History> {
+  const auto part = [slice = question.slice, models = question.models](const History& history) -> std::optional<History> {
     std::optional<History> completed = completed_if_partial(history);
     if (slice.everything()) return completed;
-    Result<SubHistory, std::string> sliced = slice_of(completed ? *completed : history, slice);
+    Result<SubHistory, std::string> sliced = slice_of(completed ? *completed : history, slice, models);
     return sliced ? std::optional(std::move(sliced->history)) : std::move(completed);
   };
   return {.models = question.models,
@@ -303,7 +303,7 @@ Judgement judge(std::string path, const History& history, const Question& questi
     };
     if (std::optional<History> completed = completed_if_partial(history)) replace_subject(*std::move(completed));
     if (!question.slice.everything()) {
-      Result<SubHistory, std::string> slice = slice_of(judgement.history(), question.slice);
+      Result<SubHistory, std::string> slice = slice_of(judgement.history(), question.slice, question.models);
       if (!slice) {
         judgement.error = InputError{.line = 0, .message = slice.error()};
         return judgement;

@@ -4,6 +4,8 @@
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/kafka/kafka.hpp"
+#include "checker/models/catalogue.hpp"
+#include <algorithm>
 
 namespace clio {
 namespace {
@@ -36,9 +38,21 @@ void append(std::string& text, std::string_view label, const std::string& what) 
   text.append(label).append(" ").append(what);
 }
 
+/// Returns the time by which the operations up to `to` have returned, and so has every operation that overlaps with them in a chain.
+Time end_of_overlaps(const History& history, Time to) {
+  std::vector<OpId> operations = all_operations(history);
+  std::ranges::sort(operations, {}, [&](OpId op) { return history.call(op); });
+  const Time uncertainty = history.header().clock_uncertainty;
+  for (const OpId op : operations) {
+    if (history.call(op) > to) break;
+    if (history.status(op) == Status::ok) to = std::max(to, std::min(history.response(op), kNever - uncertainty) + uncertainty);
+  }
+  return to;
+}
+
 }  // namespace
 
-Result<SubHistory, std::string> slice_of(const History& history, const Slice& slice) {
+Result<SubHistory, std::string> slice_of(const History& history, const Slice& slice, std::span<const Model* const> models) {
   if (history.has_scans() && !slice.keys.empty()) return Unexpected(std::string(kScansSpanKeys));
   if (kafka::is_kafka(history.header()) && (!slice.processes.empty() || slice.from || slice.to))
     return Unexpected(std::string("--process, --from and --to cannot be used with the object kafka, whose rules need all polls"));
@@ -65,7 +79,10 @@ Result<SubHistory, std::string> slice_of(const History& history, const Slice& sl
   for (const OpId op : all_operations(history)) {
     if (is_asked_for(op) && !spans_keys) is_used[index(history.key(op))] = true;
   }
+  const bool sees_only_the_past = models.size() == 1 && *models.front() == kLinearizable && history.object() != Object::register_;
+  const Time horizon = slice.to && sees_only_the_past ? end_of_overlaps(history, *slice.to) : kNever;
   const auto may_be_seen = [&](OpId op) {
+    if (history.timed() && history.call(op) > horizon) return false;
     const bool is_update = history.kind(op) != Kind::scan && !is_read(history, op) && history.status(op) != Status::fail;
     return is_update && (history.has_scans() || (has_key(op) && is_used[index(history.key(op))]));
   };

@@ -3,9 +3,11 @@
 #include <optional>
 #include <string>
 #include <vector>
+#include <span>
 
 #include "checker/history/history.hpp"
 #include "checker/support/result.hpp"
+#include "checker/models/catalogue.hpp"
 
 namespace clio {
 
@@ -21,8 +23,9 @@ struct Slice {
 };
 
 /// The operations of the slice, by whole transactions, or what is wrong with the question: a key or process that the history does not know,
-/// times asked of a history without, or a slice that no operation is in. Cost: O(n).
-[[nodiscard]] Result<SubHistory, std::string> slice_of(const History& history, const Slice& slice);
+/// times asked of a history without, or a slice that no operation is in. If `models` are only `linearizable`, an object other
+/// than a register also loses the updates that began too late to be seen. Cost: O(n log n).
+[[nodiscard]] Result<SubHistory, std::string> slice_of(const History& history, const Slice& slice, std::span<const Model* const> models = {});
 
 /// "key x, process P1, from 10, to 20".
 [[nodiscard]] std::string describe(const Slice& slice);

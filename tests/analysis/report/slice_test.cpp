@@ -3,6 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "tests/support/histories.hpp"
+#include "checker/models/catalogue.hpp"
+#include <array>
 
 namespace clio {
 namespace {
@@ -33,15 +35,26 @@ TEST_F(Slices, KeepEverythingWhereNothingIsAsked) {
 
 TEST_F(Slices, KeepTheOperationsOfKeysAndProcesses) {
   EXPECT_EQ(kept(history_, {.keys = {"x"}}), (Ids{0, 2, 3}));
-  EXPECT_EQ(kept(history_, {.processes = {"P2"}}), (Ids{3, 4}));
-  EXPECT_EQ(kept(history_, {.keys = {"x"}, .processes = {"P2"}}), (Ids{3}));
+  EXPECT_EQ(kept(history_, {.processes = {"P2"}}), (Ids{0, 1, 3, 4})) << "with the updates of its keys";
+  EXPECT_EQ(kept(history_, {.keys = {"x"}, .processes = {"P2"}}), (Ids{0, 3}));
   EXPECT_EQ(kept(history_, {.keys = {"x", "y"}}), (Ids{0, 1, 2, 3, 4}));
 }
 
 TEST_F(Slices, KeepWhatWasCalledBetweenTwoTimes) {
   const Time call = history_.call(id_at<OpId>(3));
-  EXPECT_EQ(kept(history_, {.from = call, .to = call}), (Ids{3}));
-  EXPECT_EQ(kept(history_, {.from = call + 1}), (Ids{2, 4}));
+  EXPECT_EQ(kept(history_, {.from = call, .to = call}), (Ids{0, 3}));
+  EXPECT_EQ(kept(history_, {.from = call + 1}), (Ids{0, 1, 2, 3, 4}));
+  EXPECT_EQ(kept(history_, {.to = call}), (Ids{0, 1, 3}));
+}
+
+TEST(SlicesOfAQueue, EndWithTheLastOverlapIfOnlyLinearizabilityIsChecked) {
+  const History queue = test::history_of(
+      "# object: queue\n"
+      "P1: D(q)1------\n"
+      "P2:      E(q)1------    E(q)2\n");
+  const Slice first{.to = queue.call(id_at<OpId>(0))};
+  EXPECT_EQ(slice_of(queue, first, std::array{&kLinearizable})->history.size(), 2U);
+  EXPECT_EQ(slice_of(queue, first, std::array{&kLinearizable, &kSequential})->history.size(), 3U);
 }
 
 TEST_F(Slices, RefuseNamesThatTheHistoryDoesNotKnow) {

@@ -18,7 +18,7 @@ TEST(WarningLines, OfLintAreWholeSentencesWithTheirAdvice) {
   for (const Case& one : {
            Case{"P1: W(x)1!\nP2:        R(x)1", "record it as \"unknown\""},
            Case{"P1: R(x)7", "add --initial 7"},
-           Case{"P1: R(x)7 R(y)8", "start with an empty store"},
+           Case{"P1: R(x)7 R(y)8", "add --partial start"},
            Case{"P1: W(b)16 W(c)1 R(c)16", "were keys mixed up?"},
            Case{"P1: W(x)41 R(x)\"41\"", "numbers and strings?"},
            Case{"P1: W(x)1 W(x)1 R(x)1", "which can hide violations"},
