@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <clio/adapters/format.hpp>
 #include <clio/checker/check.hpp>
+#include <clio/checker/relations/assumed_writes.hpp>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -41,6 +42,14 @@ TEST(HeaderExamples, CheckAHistory) {
   const clio::Verdict verdict = clio::check(history, clio::kSequential);
   if (verdict.answer == clio::Answer::violated) std::cout << verdict.counterexample->explanation << '\n';
   EXPECT_FALSE(testing::internal::GetCapturedStdout().empty());
+}
+
+TEST(HeaderExamples, CheckAPartialLog) {
+  HistoryBuilder builder;
+  builder.add({.kind = Kind::read, .process = builder.process(0), .key = builder.key("x"), .value = builder.value(1)});
+  const History log = std::move(builder).build().value();
+  const clio::Verdict verdict = clio::check(clio::with_assumed_writes(log, clio::Partial::writes), clio::kCausal);
+  EXPECT_EQ(verdict.answer, Answer::satisfied);
 }
 
 Finding searched(Budget& budget) {

@@ -486,17 +486,25 @@ void LectureReader::settle_keyless() {
 }
 
 /// Rejects read() beside write(x, 1), because the read would go to a key of its own. In Clio's own notation, R()1 and W()1 may use such a
-/// key.
+/// key, unless a diagram without headers writes a value only with a key and reads it only without one, or the reverse.
 void LectureReader::reject_missing_keys() {
   const lecture::Entry* without_key = nullptr;
-  bool has_keys = false;
+  bool plain = true;
+  std::set<std::pair<bool, bool>> uses;  // whether an operation has a key, and whether it returns a value
+  std::set<Value> with_key, keyless;
   for (const lecture::Entry& entry : diagram_.entries) {
     for (const lecture::SpelledOperation& operation : entry.operations) {
-      has_keys = has_keys || !operation.key.is_null();
-      if (without_key == nullptr && operation.key.is_null() && !operation.plain) without_key = &entry;
+      uses.emplace(!operation.key.is_null(), lecture::operand_of(operation.kind) == lecture::Operand::result);
+      if (!operation.value.value.is_null()) (operation.key.is_null() ? keyless : with_key).insert(operation.value.value);
+      if (!operation.key.is_null()) continue;
+      if (without_key == nullptr) without_key = &entry;
+      plain = plain && operation.plain;
     }
   }
-  if (without_key == nullptr || !has_keys) return;
+  if (without_key == nullptr || !uses.rbegin()->first) return;
+  const bool reads_miss_updates = uses.size() == 2 && uses.begin()->second != uses.rbegin()->second;
+  const bool shares_a_value = std::ranges::any_of(keyless, [&](const Value& value) { return with_key.contains(value); });
+  if (plain && !(reads_miss_updates && shares_a_value && seen_headers_.empty())) return;
   errors_.push_back({without_key->line, "column " + std::to_string(without_key->in_file.begin) +
                                             ": found an operation without a key, but other operations have one; expected a key in every operation, or in none"});
 }

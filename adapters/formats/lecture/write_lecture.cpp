@@ -120,7 +120,9 @@ void write_header(const History& history, bool with_bound, std::ostream& out) {
       }
     }
   }
-  if (header.object != Object::register_) out << "# object: " << header_text(object_name(header)) << '\n';
+  bool has_forgotten_key = false;  // so it would seem to the reader, unless the file has a header
+  for (std::size_t key = 0; key < history.key_count() && history.key_count() > 1; ++key) has_forgotten_key |= history.key_name(id_at<KeyId>(key)).is_null();
+  if (header.object != Object::register_ || has_forgotten_key) out << "# object: " << header_text(object_name(header)) << '\n';
   if (!history.timed()) out << "# untimed\n";
   if (header.staleness && with_bound) out << "# staleness: " << *header.staleness << '\n';
   const bool for_all = !header.initial.is_null() || lecture::needs_initial_header(history);
