@@ -50,7 +50,7 @@ TEST_F(Slices, KeepWhatWasCalledBetweenTwoTimes) {
 TEST(SlicesOfAQueue, EndWithTheLastOverlapIfOnlyLinearizabilityIsChecked) {
   const History queue = test::history_of(
       "# object: queue\n"
-      "P1: D(q)1------\n"
+      "P1: Q(q)1------\n"
       "P2:      E(q)1------    E(q)2\n");
   const Slice first{.to = queue.call(id_at<OpId>(0))};
   EXPECT_EQ(slice_of(queue, first, std::array{&kLinearizable})->history.size(), 2U);
