@@ -99,7 +99,7 @@ TEST_F(PartialLogs, OfAValidHistoryWithVersionsAreNeverViolated) {
 TEST_F(PartialLogs, NeedNoSessionForEachOldValue) {
   Plan plan{.timed = true};
   for (int key = 0; key < 100; ++key)
-    plan.steps.push_back({.kind = Kind::read, .key = key, .value = 7, .call = 2 * key, .response = 2 * key + 1});
+    plan.steps.push_back({.kind = Kind::read, .key = key, .value = 7, .call = Time{2} * key, .response = Time{2} * key + 1});
   const History completed = with_assumed_writes(history_of(plan), Partial::start);
   EXPECT_EQ(completed.header().assumed->writes, 100U);
   EXPECT_EQ(completed.process_count(), 2U);

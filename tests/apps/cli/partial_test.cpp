@@ -13,7 +13,7 @@ namespace {
 
 class PartialLog : public testing::Test {
  protected:
-  int run(std::vector<std::string> arguments) {
+  int run(const std::vector<std::string>& arguments) {
     const test::Said said = test::run_clio(arguments);
     said_ = said.text;
     return said.status;
