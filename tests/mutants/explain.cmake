@@ -66,7 +66,7 @@ mutant(NAME reasons_name_the_wrong_writer TESTS clio_evidence_tests FILE checker
   FIND "const std::string whose = words_.whose(link.op_to, link.op_from)" REPLACE "const std::string whose = process(link.op_from)"
   CAUGHT_BY "${transcript}")
 mutant(NAME timeouts_are_not_mentioned TESTS clio_evidence_tests FILE checker/explain/sentence.cpp
-  FIND "if (history.status(op) == Status::unknown) unknown.push_back(words.brief(op));" REPLACE ""
+  FIND "if (history.status(op) == Status::unknown && !is_assumed(history, op)) unknown.push_back(words.brief(op));" REPLACE ""
   CAUGHT_BY "${transcript}")
 mutant(NAME other_cases_are_not_told TESTS clio_evidence_tests FILE checker/explain/sentence.cpp
   FIND "if (contradiction.cases == 1) return text;" REPLACE "return text;"

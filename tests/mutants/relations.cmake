@@ -19,3 +19,11 @@ mutant(NAME unknown_operations_close_gaps FILE ${file}
 mutant(NAME rewritten_initial_value_counts_as_distinct FILE ${file}
   FIND " || cell == begin) distinct_[key] = false;" REPLACE ") distinct_[key] = false;"
   CAUGHT_BY "Registers/AllHistories.AreJudgedAsDefined/*UnknownAndFailedWrites*")
+
+set(file checker/relations/assumed_writes.cpp)
+mutant(NAME assumed_writes_have_no_deadline FILE ${file}
+  FIND "return last_call < first_return;" REPLACE "return true;"
+  CAUGHT_BY "PartialLogs.AreJudgedAsDefined")
+mutant(NAME missing_operations_take_no_time FILE ${file}
+  FIND "deadline_ = saturated_sum(first_call_, longest_latency(log));" REPLACE "deadline_ = first_call_;"
+  CAUGHT_BY "PartialLogs.OfAValidHistoryAreNeverViolated")
