@@ -16,6 +16,7 @@ std::string check_arguments(const TestDescription& one, const CheckLine& line) {
   const run::Reading& reading = one.reading;
   std::string text = "check";
   if (reading.object) text += " --object " + shell_quoted(line.object);
+  if (line.as_the_subject_wrote) text += " --complete";  // a test logs all of its writes
   if (line.as_the_subject_wrote && !reading.format.empty()) text += " --format " + shell_quoted(reading.format);
   if (line.as_the_subject_wrote && !reading.columns.empty()) text += " --columns " + shell_quoted(nlohmann::json(reading.columns).dump());
   if (line.as_the_subject_wrote && !reading.settled_after.empty()) text += " --settled-after " + shell_quoted(reading.settled_after);
