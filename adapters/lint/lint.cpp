@@ -395,7 +395,7 @@ void Linter::look_at_clocks() {
                "): do the times come from unsynchronised clocks? If so, the clock uncertainty is missing or too small",
            subject + " returned a value before it was written; do the clocks differ?");
   }
-  if (history_.node_count() > 1 && history_.header().clock_uncertainty == 0 && !history_.header().one_clock) {
+  if (history_.node_count() > 1 && history_.process_count() > 1 && history_.header().clock_uncertainty == 0 && !history_.header().one_clock) {
     report("several-hosts", {std::nullopt, history_.node_count()},
            std::to_string(history_.node_count()) + " nodes responded, and no clock uncertainty is specified: if the times were taken on several hosts, specify by how much their "
                                                    "clocks may differ, or real-time verdicts can be wrong",

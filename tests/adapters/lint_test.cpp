@@ -107,7 +107,7 @@ TEST(Lint, SeveralNodesNeedAClockUncertainty) {
     builder.set_timed(true);
     builder.header().clock_uncertainty = uncertainty;
     builder.add({.kind = Kind::read, .process = builder.process(0), .key = builder.key("x"), .call = 0, .response = 1, .node = builder.node(Value("n1"))});
-    builder.add({.kind = Kind::read, .process = builder.process(0), .key = builder.key("x"), .call = 3, .response = 4, .node = builder.node(Value("n2"))});
+    builder.add({.kind = Kind::read, .process = builder.process(1), .key = builder.key("x"), .call = 3, .response = 4, .node = builder.node(Value("n2"))});
     const auto history = std::move(builder).build();
     ASSERT_TRUE(history);
     EXPECT_EQ(rules_of(*history), uncertainty == 0 ? "several-hosts x2\n" : "");
@@ -118,7 +118,7 @@ TEST(Lint, SeveralNodesAreFineWhereOneClockStampedEverything) {
   for (const char* clock : {"", ",\"clock\":{\"uncertainty\":0}"}) {
     const History history = native(std::string("{\"clio\":1") + clock + "}\n" +
                                    "{\"process\":0,\"op\":\"read\",\"key\":\"x\",\"value\":null,\"call\":0,\"return\":1,\"node\":\"n1\"}\n"
-                                   "{\"process\":0,\"op\":\"read\",\"key\":\"x\",\"value\":null,\"call\":3,\"return\":4,\"node\":\"n2\"}\n");
+                                   "{\"process\":1,\"op\":\"read\",\"key\":\"x\",\"value\":null,\"call\":3,\"return\":4,\"node\":\"n2\"}\n");
     EXPECT_EQ(rules_of(history), *clock == 0 ? "several-hosts x2\n" : "");
   }
 }
