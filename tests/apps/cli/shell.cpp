@@ -1,9 +1,11 @@
 #include "tests/apps/cli/shell.hpp"
 
+#include <gtest/gtest.h>
 #include <sys/wait.h>
 
 #include <algorithm>
 #include <cstdio>
+#include <format>
 #include <regex>
 
 #include "tests/support/paths.hpp"
@@ -35,7 +37,9 @@ std::string masked(std::string text) {
 
 Printed run_in_shell(const std::string& command, const fs::path& folder) {
   const std::string program = fs::path(clio_program()).parent_path().string();
-  const std::string scratch = (fs::path(binary_dir()) / "tests" / "cli-scratch").string();
+  const std::size_t test =
+      std::hash<std::string>()(testing::UnitTest::GetInstance()->current_test_info()->name());  // tests run side by side
+  const std::string scratch = (fs::path(binary_dir()) / "tests" / std::format("cli-{:07x}", test % (1U << 28U))).string();
   fs::create_directories(scratch);
   const std::string line = "cd '" + folder.string() + "' && unset NO_COLOR COLUMNS && export TERM=xterm PATH='" + program +
                            "':$PATH SCRATCH='" + scratch + "' LC_ALL=C && { " + command + "\n} 2>&1";
