@@ -383,11 +383,23 @@ History with_assumed_writes(const History& log, Partial partial) {
 OpId first_unwritten_read(const BaseRelations& relations) {
   const History& log = relations.history();
   std::optional<FailedWrites> failed;
-  return first_operation(log, [&](OpId op) {
-    if (!observes_value(relations, op) || !has_no_writer(relations, op)) return false;
-    if (!failed) failed.emplace(log);
-    return !failed->may_explain(op);
-  });
+  const auto needs_unwritten_value = [&](OpId write) {
+    return log.kind(write) == Kind::cas && relations.optional(write) && has_no_writer(relations, write);
+  };
+  for (const OpId op : all_operations(log)) {
+    if (!relations.reads(op)) continue;
+    const CellId cell = relations.read_cell(op);
+    if (relations.reads_other(op)) {
+      const auto writes = [&](OpId other) { return relations.writes(other); };
+      if (relations.is_initial(cell) && std::ranges::none_of(relations.on_key(log.key(op)), writes)) return op;
+    } else if (has_no_writer(relations, op)) {
+      if (!failed) failed.emplace(log);
+      if (!failed->may_explain(op)) return op;
+    } else if (!relations.is_initial(cell) && std::ranges::all_of(relations.writers(cell), needs_unwritten_value)) {
+      return relations.writers(cell).front();
+    }
+  }
+  return kNoOp;
 }
 
 Time longest_latency(const History& history) {

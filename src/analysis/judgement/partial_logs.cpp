@@ -40,13 +40,16 @@ std::optional<InputError> question_about_missing_writes(const BaseRelations& rel
   const OpId read = log.header().partial == Partial::unsaid ? first_unwritten_read(relations) : kNoOp;
   if (read == kNoOp) return std::nullopt;
   const Value value = log.value_at(observed_value(log, read)), &key = log.key_name(log.key(read));
+  const std::string what = describe(value) + (key.is_null() ? "" : " from the key " + describe(key));
+  const bool is_mismatch = relations.reads_other(read);
+  const std::string found = log.kind(read) == Kind::cas ? "found a compare-and-set that expected " : "found a read of ";
   std::string text =
-      "found a read of " + describe(value) + (key.is_null() ? "" : " from the key " + describe(key)) + ", but no line writes that value.";
+      found + what + (is_mismatch ? " and did not match, but no line writes to its key." : ", but no line writes that value.");
   const auto offer = [&](const std::string& option) { text.append(kChoiceBegin).append(option); };
   for (const LintFinding& finding : look_at_unwritten_reads(relations).findings) {
     if (finding.rule == "number-and-text" || finding.rule == "similar-names") offer("If the log is wrong, correct it: " + finding.message);
   }
-  if (may_be_initial(relations, observed_value(log, read)) && !value.is_object())
+  if (!is_mismatch && may_be_initial(relations, observed_value(log, read)) && !value.is_object())
     offer("If every key begins with that value, add --initial " + shell_quoted(value.to_json()));
   if (has_unused_versions(log)) offer("If the versions give the order of each key's values, add --version-order --partial writes");
   offer("If the log begins in the middle of a run and lacks nothing else, add --partial start");

@@ -201,6 +201,17 @@ TEST_F(PartialLog, WithoutValuesMayHaveMissingKeysAndTimeoutsButNoPositions) {
   EXPECT_TRUE(said("replica's position"));
 }
 
+TEST_F(PartialLog, GetsTheQuestionIfOnlyACompareAndSetShowsTheMissingWrite) {
+  const std::string names = "client,op,key,expected,value,success,start,end,status\n";
+  for (const char* rows :
+       {"a,cas,x,1,2,,0,,timeout\nb,read,x,,2,,5,6,ok\n", "a,cas,x,,2,false,0,1,ok\nb,write,y,,2,,2,3,ok\nb,read,y,,2,,5,6,ok\n"}) {
+    EXPECT_EQ(check("linearizable", names + rows), 2) << said_;
+    EXPECT_TRUE(said("log.csv:2: found a compare-and-set"));
+    EXPECT_EQ(check("linearizable", names + rows, {"--partial", "start"}), 0) << said_;
+    EXPECT_EQ(check("linearizable", names + rows, {"--complete"}), 1) << said_;
+  }
+}
+
 TEST_F(PartialLog, OfAnotherObjectIsRefused) {
   EXPECT_EQ(check("linearizable", "a,enqueue,q,1,0,1\nb,dequeue,q,2,2,3\n", {"--partial", "writes"}), 2);
   EXPECT_TRUE(said("--partial cannot be applied: it supports only registers"));
