@@ -1,10 +1,11 @@
-// Only the versions of updates count, if the log has any. A read often records its replica's position, which says little about the value
+// In a complete log, only the versions of updates count. A read often records its replica's position, which says little about the value
 // that it returned.
 //
 // Tested by tests/apps/cli/write_order_test.cpp.
 #include "adapters/load/version_question.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <ranges>
 #include <string>
 #include <utility>
@@ -61,16 +62,45 @@ std::vector<const Model*> models_that_order_writes(const History& history, const
   return models;
 }
 
-/// A partial log of only reads has no other evidence than their versions. Returns a model that they violate, or null.
+/// True if the versions of reads are all that orders some assumed write: the log has no updates, or a process reads a value that no line
+/// wrote at a lower version than it has seen before.
+bool needs_versions_of_reads(const History& log) {
+  if (!is_declared_partial(log.header())) return false;
+  if (first_operation(log, [&](OpId op) { return log.kind(op) != Kind::read; }) == kNoOp) return true;
+  const BaseRelations relations(log);
+  std::vector<OpId> newest(log.process_count(), kNoOp);  // on the current key
+  for (std::size_t key = 0; key < log.key_count(); ++key) {
+    for (const OpId op : relations.on_key(id_at<KeyId>(key))) {
+      if (log.status(op) != Status::ok || !log.version(op)) continue;
+      OpId& seen = newest[index(log.process(op))];
+      if (seen == kNoOp || log.key(seen) != log.key(op) || log.version(seen) <= log.version(op)) {
+        seen = op;
+      } else if (log.kind(op) == Kind::read && log.value(op) != kNull && relations.writers(relations.read_cell(op)).empty()) {
+        return true;
+      }
+    }
+  }
+  return false;
+}
+
+/// Removes the models that do not apply to the history, or whose answer is not kept.
+template <class IsKept>
+void keep_if(std::vector<const Model*>& models, const History& history, const ReadOptions::Asked& asked, const IsKept& is_kept) {
+  if (models.empty()) return;
+  for (const Verdict& verdict : trial_verdicts(history, models, asked)) {
+    if (!verdict.applies || !is_kept(verdict.answer)) std::erase(models, verdict.model);
+  }
+}
+bool is_violated(Answer answer) { return answer == Answer::violated; }
+
+/// Returns a model that is violated under --version-order, but not known to be violated without it. Null if there is none.
 const Model* model_contradicted_by_reads(const History& log, const ReadOptions::Asked& asked) {
   const HistoryOrErrors declared = with_declared_versions(sub_history(log, all_operations(log)).history, {.version_order = true});
-  const std::vector<const Model*> models = models_that_order_writes(log, asked);
-  if (!declared || models.empty()) return nullptr;
-  const Model* weakest = nullptr;
-  for (const Verdict& verdict : trial_verdicts(*declared, models, asked)) {
-    if (verdict.answer == Answer::violated) weakest = verdict.model;
-  }
-  return weakest;
+  if (!declared) return nullptr;
+  std::vector<const Model*> models = models_that_order_writes(log, asked);
+  keep_if(models, *declared, asked, is_violated);
+  keep_if(models, log, asked, std::not_fn(is_violated));
+  return models.empty() ? nullptr : models.back();
 }
 
 /// Returns a model that is violated in the order of the versions, but not known to be violated without them. Null if there is none.
@@ -79,17 +109,11 @@ const Model* contradicted_model(const History& history, const ReadOptions::Asked
   if (std::ranges::all_of(order, [](const std::vector<OpId>& updates) { return updates.size() < 2; })) return nullptr;
   std::vector<const Model*> models = models_that_order_writes(history, asked);
   remove_fitting_models(BaseRelations(history), order, models);
-  const auto keep_if = [&](const History& checked, const auto& is_kept) {
-    if (models.empty()) return;
-    for (const Verdict& verdict : trial_verdicts(checked, models, asked)) {
-      if (!verdict.applies || !is_kept(verdict.answer)) std::erase(models, verdict.model);
-    }
-  };
-  keep_if(history, [](Answer answer) { return answer != Answer::violated; });
+  keep_if(models, history, asked, std::not_fn(is_violated));
   if (models.empty()) return nullptr;
   std::vector<std::int64_t> numbers(history.size(), HistoryColumns::kNoVersion);
   for (const OpId op : std::views::join(order)) numbers[index(op)] = *history.version(op);
-  keep_if(with_update_order(history, std::move(numbers)), [](Answer answer) { return answer == Answer::violated; });
+  keep_if(models, with_update_order(history, std::move(numbers)), asked, is_violated);
   return models.empty() ? nullptr : models.back();
 }
 
@@ -111,10 +135,11 @@ std::optional<InputError> question_about_versions(const Loaded& loaded, const Re
   if (history.object() != Object::register_ || history.has_scans()) return std::nullopt;
   if (!is_for_check_command(options) || !is_users_log(loaded) || declines_versions(options)) return std::nullopt;
   ReadOptions::Asked asked = *options.asked;
-  const auto is_update = [&](OpId op) { return history.kind(op) != Kind::read; };
-  const bool is_probe = is_declared_partial(history.header()) && first_operation(history, is_update) == kNoOp;
-  const std::optional<History> part = asked.part && !is_probe ? std::exchange(asked.part, nullptr)(history) : std::nullopt;
-  const Model* const model = is_probe ? model_contradicted_by_reads(history, asked) : contradicted_model(part ? *part : history, asked);
+  const Model* model = needs_versions_of_reads(history) ? model_contradicted_by_reads(history, asked) : nullptr;
+  if (model == nullptr) {
+    const std::optional<History> part = asked.part ? std::exchange(asked.part, nullptr)(history) : std::nullopt;
+    model = contradicted_model(part ? *part : history, asked);
+  }
   if (model == nullptr) return std::nullopt;
   UserCommand trusting = command_for_input(options, options.file.empty() ? "FILE" : options.file);
   trusting.options.push_back({"--version-order", "--version-order"});

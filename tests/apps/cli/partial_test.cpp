@@ -212,6 +212,14 @@ TEST_F(PartialLog, GetsTheQuestionIfOnlyACompareAndSetShowsTheMissingWrite) {
   }
 }
 
+TEST_F(PartialLog, DoesNotPassIfAClientReadsAnOlderVersionThanItWrote) {
+  const std::string rows = "client,op,key,value,version,start,end\nbob,write,x,new,8,0,1\nbob,read,x,old,7,20,21\n";
+  EXPECT_EQ(check("read-your-writes", rows, {"--partial", "start"}), 2);
+  EXPECT_TRUE(said("the verdict depends on the versions"));
+  EXPECT_EQ(check("read-your-writes", rows, {"--partial", "start", "--version-order"}), 1);
+  EXPECT_EQ(check("linearizable", rows, {"--partial", "start"}), 1) << "it is violated without the versions too";
+}
+
 TEST_F(PartialLog, OfAnotherObjectIsRefused) {
   EXPECT_EQ(check("linearizable", "a,enqueue,q,1,0,1\nb,dequeue,q,2,2,3\n", {"--partial", "writes"}), 2);
   EXPECT_TRUE(said("--partial cannot be applied: it supports only registers"));
