@@ -15,14 +15,16 @@ namespace {
 /// Returns why the versions cannot stand for the values, if so.
 std::optional<InputError> why_values_are_needed(const History& log) {
   std::map<std::int64_t, OpId> updates;
+  std::size_t versioned = 0;
   for (const OpId op : all_operations(log)) {
     if (log.kind(op) == Kind::read || log.status(op) == Status::fail) continue;
     if (!log.version(op) && log.kind(op) != Kind::erase && log.header().partial == Partial::nothing)
       return InputError{log.line(op), "found a write with neither a value nor a version; add --partial writes"};
-    const auto [first, is_new] = updates.emplace(log.version(op).value_or(0), op);
-    if (!is_new && first->first != 0) return std::nullopt;  // each key counts its own versions
+    if (log.version(op).value_or(0) == 0) continue;
+    updates.emplace(*log.version(op), op);
+    ++versioned;
   }
-  updates.erase(0);
+  if (updates.size() != versioned) return std::nullopt;  // each key counts its own versions
   const OpId read = first_operation(log, [&](OpId op) {
     const auto update = updates.find(log.kind(op) == Kind::read ? log.version(op).value_or(0) : 0);
     return update != updates.end() && (log.key(update->second) != log.key(op) || log.kind(update->second) == Kind::erase);

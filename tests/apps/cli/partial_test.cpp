@@ -197,6 +197,8 @@ TEST_F(PartialLog, WithoutValuesMayHaveMissingKeysAndTimeoutsButNoPositions) {
   const std::string timeout = first + "a,write,x,,timeout,4,5\nb,read,x,2,ok,6,7\n";
   EXPECT_EQ(check("linearizable", timeout, {"--version-order", "--complete"}), 2) << said_;
   EXPECT_EQ(check("linearizable", timeout, {"--version-order", "--partial", "writes"}), 0) << said_;
+  const std::string by_key = first + "c,write,y,1,ok,2,3\na,write,x,,timeout,4,5\nb,read,x,2,ok,6,7\n";
+  EXPECT_EQ(check("linearizable", by_key, {"--version-order", "--complete"}), 2) << said_;
   EXPECT_EQ(check("linearizable", first + "a,write,y,2,ok,4,5\nb,read,x,2,ok,6,7\n", {"--version-order", "--partial", "writes"}), 2);
   EXPECT_TRUE(said("replica's position"));
 }
