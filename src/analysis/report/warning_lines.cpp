@@ -83,6 +83,7 @@ constexpr std::array<std::string_view, 16> kLikelyCauses{"equal-times",   "null-
 bool would_explain(std::string_view code, const Judgement& judgement, const Model& model, const Counterexample& counterexample) {
   const History& history = judgement.history();
   if (code == "reads-from-the-future" || code == "rows-start-together" || code == "no-commits") return model.needs_times;
+  if (code == "slice") return history.transactional();  // other slices keep the sources of their reads
   if (code == "several-hosts") return model.needs_times && counterexample.anomaly == Anomaly::future_read;
   if (code == "slow-failures") {
     return counterexample.anomaly == Anomaly::aborted_read &&
