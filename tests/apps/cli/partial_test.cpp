@@ -215,7 +215,7 @@ TEST_F(PartialLog, GetsTheQuestionIfOnlyACompareAndSetShowsTheMissingWrite) {
 }
 
 TEST_F(PartialLog, DoesNotPassIfAClientReadsAnOlderVersionThanItWrote) {
-  const std::string rows = "client,op,key,value,version,start,end\nbob,write,x,new,8,0,1\nbob,read,x,old,7,20,21\n";
+  const std::string rows = "client,op,key,value,version,start,end\nann,write,y,a,1,0,1\nbob,write,x,new,8,10,11\nbob,read,x,old,7,20,21\n";
   EXPECT_EQ(check("read-your-writes", rows, {"--partial", "start"}), 2);
   EXPECT_TRUE(said("the verdict depends on the versions"));
   EXPECT_EQ(check("read-your-writes", rows, {"--partial", "start", "--version-order"}), 1);
