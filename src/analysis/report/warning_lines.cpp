@@ -75,10 +75,10 @@ bool is_needless(std::string_view code, const Judgement& judgement) {
 }
 
 /// The warnings that may explain a violation of any kind.
-constexpr std::array<std::string_view, 16> kLikelyCauses{"equal-times",   "null-results",           "unknown-word",    "unused-initial",
+constexpr std::array<std::string_view, 15> kLikelyCauses{"equal-times",   "null-results",           "unknown-word",    "unused-initial",
                                                          "similar-names", "failed-writes-observed", "number-and-text", "other-key",
                                                          "initial-value", "earlier-data",           "several-holders", "reentrant-lock",
-                                                         "one-client",    "typographic-sign",       "slice",           "parts-of-one-run"};
+                                                         "one-client",    "typographic-sign",       "parts-of-one-run"};
 
 bool would_explain(std::string_view code, const Judgement& judgement, const Model& model, const Counterexample& counterexample) {
   const History& history = judgement.history();

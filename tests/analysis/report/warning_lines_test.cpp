@@ -69,8 +69,8 @@ TEST(WarningLines, AreLikelyCausesOnlyOfViolationsThatTheyWouldExplain) {
 }
 
 TEST(WarningLines, AreLikelyCausesByTheirCodeWhateverTheySay) {
-  const History history = test::history_of("P1: W(x)1 R(x)-");
-  Judgement judgement = judge("h", history, {.models = {&kSequential}});
+  const History history = test::history_of("P1: [W(x)1 R(x)-]");  // only a slice of transactions can cause a violation
+  Judgement judgement = judge("h", history, {.models = {&kSerializable}});
   judgement.warnings = {{"cut-off", "only a slice was checked (key x): a slice can hide violations"}, {"slice", "other words"}};
   EXPECT_EQ(warning_lines(judgement, Palette()).likely_causes, "  warning: other words\n");
 }
