@@ -96,6 +96,14 @@ class RoundWords {
 
 }  // namespace
 
+std::vector<RoundAccount> rounds_of(std::span<const Fault> schedule) {
+  std::vector<RoundAccount> rounds;
+  for (const Fault& fault : schedule) {
+    if (fault.kind == Fault::Kind::round && fault.side.size() > 1) rounds.push_back({.at = fault.at, .until = fault.until, .side = fault.side});
+  }
+  return rounds;
+}
+
 std::vector<std::string> rounds_in_words(std::span<const RoundAccount> rounds, std::span<const Fault> schedule, const Roles& roles) {
   const RoundWords words(rounds, schedule, roles);
   std::vector<std::string> lines;

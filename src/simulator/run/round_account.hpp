@@ -34,6 +34,9 @@ struct RoundAccount {
   std::vector<Late> late = {};
 };
 
+/// Returns the times and sides of the rounds in which some nodes can communicate.
+[[nodiscard]] std::vector<RoundAccount> rounds_of(std::span<const Fault> schedule);
+
 /// Returns one line per round, which lists the connected nodes, the leaders, the written values, the late packets and the crashes.
 [[nodiscard]] std::vector<std::string> rounds_in_words(std::span<const RoundAccount> rounds, std::span<const Fault> schedule,
                                                        const Roles& roles);

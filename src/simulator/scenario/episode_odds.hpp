@@ -12,6 +12,7 @@ struct EpisodeOdds {
   enum class Holds : std::uint8_t { queue, delay };
 
   Time step = 10 * kMillisecond;  ///< enough time for a write to reach all nodes
+  Time timeout = 8 * kSecond;     ///< the longest wait for the store's timeouts
   Time restart = 0;               ///< the longest time that a node gets to restart; 0 if no node crashes
   Time clock_jump = 0;            ///< the largest step of a wall clock; 0 if there are none
   double resets = 0;              ///< the share of episodes whose held packets are lost

@@ -147,15 +147,15 @@ std::vector<FaultType> written_fault_types() {
        .hits = links,
        .real_time = by_name,
        .words = {"delayed connection"}},
-      {.name = "round", .about = "", .kind = Kind::round, .scheduled = kOfServers, .hits = links, .words = {"partition round"}},
+      {.name = "round", .about = "", .kind = Kind::round, .scheduled = kBoth, .hits = links, .words = {"partition round"}},
       {.name = "clock",
        .about = "Clocks are skewed and drift, and a server's wall clock jumps by up to 10 s.",
        .kind = Kind::clock,
-       .scheduled = kOfServers | kOfNodes,
+       .scheduled = kAll,
        .pace = {.every = &Faults::clock_every, .length = &Faults::clock_for, .stream = 9},
        .members = {{"skew_max", &Faults::skew_max, kBoth, kLasts},
                    {"drift_ppm", &Faults::drift_ppm, kBoth, kLasts},
-                   {"clock_jump", &Faults::clock_jump, kOfServers}},
+                   {"clock_jump", &Faults::clock_jump, kBoth}},
        .in_store = "skew_max=50ms,drift_ppm=5000",
        .in_servers = "skew_max=50ms,drift_ppm=5000,clock_every=4s,clock_for=3s,clock_jump=10s",
        .in_nodes = "clock_every=4s,clock_for=3s,clock_jump=10s",
@@ -178,7 +178,7 @@ std::vector<FaultType> written_fault_types() {
       {.name = "reset",
        .about = "A node's connections are reset.",
        .kind = Kind::reset,
-       .scheduled = kOfServers,
+       .scheduled = kBoth,
        .pace = {.every = &Faults::reset_every, .stream = 8},
        .in_servers = "reset_every=4s",
        .real_time = by_name},
@@ -259,8 +259,9 @@ void add_implied_members(FaultType& type) {
   std::string stem(type.name);
   std::ranges::replace(stem, '-', '_');
   const FaultSubjects listed = (type.in_store ? kOfStore : 0) | (type.in_servers ? kOfServers : 0);
-  if (type.pace.every != nullptr) type.members.push_back({stem + "_every", type.pace.every, type.scheduled});
-  if (type.pace.length != nullptr) type.members.push_back({stem + "_for", type.pace.length, type.scheduled});
+  const FaultSubjects paced = type.in_store ? type.scheduled : type.scheduled & ~kOfStore;
+  if (type.pace.every != nullptr) type.members.push_back({stem + "_every", type.pace.every, paced});
+  if (type.pace.length != nullptr) type.members.push_back({stem + "_for", type.pace.length, paced});
   if (type.chance.ratio != nullptr) type.members.push_back({stem, type.chance.ratio, listed, /*lasts=*/true});
 }
 

@@ -70,8 +70,10 @@ std::optional<Faults> faults_named(std::string_view list, std::string* unknown) 
 Result<Faults, std::string> swarm_of_store(std::string_view list) {
   std::vector<Swarm::Kind> kinds;
   for (const std::string_view name : fault_names(kOfStore)) kinds.push_back({std::string(name), std::string(name)});
+  kinds.insert(kinds.end(), {{"hold"}, {kRoundsName}});
   Result<Swarm, std::string> swarm = swarm_named(list, kinds);
   if (!swarm) return Unexpected(swarm.error());
+  swarm->subject = Swarm::Subject::store;
   Faults faults;
   for (const std::string& item : swarm->fixed_items()) {
     if (!set_member(faults, item)) return Unexpected("found \"" + item + "\"; expected a parameter with a value, such as down_max=1");

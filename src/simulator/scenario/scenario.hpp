@@ -72,6 +72,13 @@ struct Scenario {
   [[nodiscard]] Cluster cluster() const { return {nodes, roles}; }
   [[nodiscard]] Time time_to_recover() const { return std::max(liveness, recovery_limit); }
   [[nodiscard]] bool plays_rounds() const { return faults.rounds && !schedule; }
+  /// True if a round or a hold may keep messages waiting until it ends.
+  [[nodiscard]] bool queues_messages() const {
+    const auto queues = [](const Fault& fault) {
+      return fault.kind == Fault::Kind::round || (fault.kind == Fault::Kind::hold && fault.amount == 0);
+    };
+    return schedule ? std::ranges::any_of(*schedule, queues) : faults.rounds.has_value();
+  }
   [[nodiscard]] bool calls_on_demand() const { return plays_rounds() && workload.on_demand && !plan; }
   [[nodiscard]] std::uint64_t seed_of_start() const { return start_seed.value_or(seed); }
   /// Returns the number of cores per simulated host. Race conditions need several cores, but more cores slow down Go and Java. So the

@@ -133,7 +133,7 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
     } else if (kind_named(offered, name) != nullptr) {
       (item.starts_with('-') ? left_out : added).insert(name);
     } else if (item == kRoundsName) {
-      return Unexpected<std::string>("found \"rounds\", which works only with servers that run in the simulator; use \"swarm\" instead");
+      return Unexpected<std::string>("found \"rounds\", which works only in the simulator; use \"swarm\" instead");
     } else if (is_word_of_swarm(name)) {
       continue;
     } else if (item != "swarm" && faults_named(item + "=0.5")) {

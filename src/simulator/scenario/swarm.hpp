@@ -29,6 +29,10 @@ struct Swarm {
   /// Whether some seeds have episodes (episodes.hpp), and whether their clients stay at one node.
   enum class Episodes : std::uint8_t { none, sticky, moving };
 
+  /// The included store differs from servers: its runs are cheap, its timers are short, and its messages need no connections.
+  enum class Subject : std::uint8_t { servers, store };
+
+  Subject subject = Subject::servers;
   std::string list;                                            ///< the user's fault list, without measured values such as `scale=`
   std::vector<Kind> kinds;                                     ///< the kinds that a fault profile may include
   std::map<std::string, std::string, std::less<>> fixed = {};  ///< the parameters of Faults that have the same value in every profile
@@ -51,6 +55,7 @@ struct Swarm {
   [[nodiscard]] bool names(std::string_view name) const;
   /// True if the user has named a fault that rounds inject seldom or never. Half of the seeds then have faults at random times.
   [[nodiscard]] bool names_timed_fault() const;
+  [[nodiscard]] bool is_of_store() const { return subject == Subject::store; }
   [[nodiscard]] bool has_rare_rounds() const { return !suits_rounds.value_or(true) && !only_rounds; }
   [[nodiscard]] bool has_episodes() const { return episodes.value_or(Episodes::none) != Episodes::none; }
   /// True if the fault list permits what episodes do: they cut single links, at a pace of their own.

@@ -12,9 +12,6 @@ namespace {
 
 constexpr std::string_view kNoLeader = "none";
 
-/// With roles, nobody knows which of them elects a leader.
-std::size_t quorum_of(const run::Scenario& config) { return config.roles.empty() ? run::majority(config.nodes) : 2; }
-
 /// Only a scenario by hand has these. No account can say who could talk in them. The faults are sorted by their beginnings.
 bool have_overlapping_rounds(const std::vector<run::Fault>& faults) {
   run::Time end = 0;
@@ -32,8 +29,7 @@ WatchedRounds::WatchedRounds(Runtime& runtime, const run::Scenario& config, std:
     : runtime_(runtime),
       config_(config),
       leader_pattern_(std::move(leader)),
-      leader_lines_(leader_pattern_.empty() ? LinePatterns() : LinePatterns::of({leader_pattern_}).value()),
-      followed_(quorum_of(config)) {
+      leader_lines_(leader_pattern_.empty() ? LinePatterns() : LinePatterns::of({leader_pattern_}).value()) {
   for (std::size_t node = 0; node < config.nodes; ++node) sync_ends_.emplace_back(runtime);
 }
 
@@ -101,11 +97,7 @@ void WatchedRounds::taken(const run::Arrival& arrival) {
     ++link->packets;
     link->since = std::min(link->since, arrival.at);
   }
-  if (!adversary_) return;
-  // This guess is often wrong, so no account has it.
-  if (said_leader_ == run::kNobody && followed_.shows_leader(arrival.from, arrival.to, now(), is_late))
-    adversary_->leads(now(), arrival.from, false);
-  if (traffic_.is_news(arrival)) adversary_->stepped(now(), arrival.to, false);
+  if (adversary_) adversary_->received(now(), arrival);
 }
 
 void WatchedRounds::call_ended(const EndedCall& ended) {
@@ -149,7 +141,7 @@ std::size_t WatchedRounds::announce(const run::Fault& fault, bool begins) {
   if (is_between_rounds(fault)) return 0;
   if (begins) {
     accounts_.push_back({.at = fault.at, .until = fault.until, .side = fault.side});
-    followed_ = run::FollowedNode(quorum_of(config_));
+    if (adversary_) adversary_->round_began(fault.at);
     if (accounts_.size() == 1 && said_leader_ != run::kNobody) accounts_.back().leaders.push_back({said_leader_, -1});
   }
   for (run::RoundAccount& account : accounts_) {

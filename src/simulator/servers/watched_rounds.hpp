@@ -66,8 +66,6 @@ class WatchedRounds {
   std::optional<run::Rounds> adversary_;
   Alarm waking_{runtime_};
   std::deque<Alarm> sync_ends_;  ///< by node
-  run::IdleTraffic traffic_;
-  run::FollowedNode followed_;
   run::Node said_leader_ = run::kNobody;
   std::vector<run::Node> claimants_;  ///< the nodes that logged that they are the leader, the latest first
   std::deque<run::Node> talkers_;     ///< the senders and receivers of the most recent packets

@@ -64,6 +64,8 @@ class EpisodeDraw {
       play_with_deaf_writer();
     } else if (kind < 0.2 && odds_.restart > 0) {
       play_with_victim_down();
+    } else if (kind < 0.35 && odds_.restart > 0) {
+      play_with_restart_of_victim();
     } else {
       play_with_hidden_write();
     }
@@ -118,6 +120,23 @@ class EpisodeDraw {
     release_links();
   }
 
+  /// The victim misses a chain, makes later writes of its own, and restarts. If it then resumes replication at the wrong place, the chain
+  /// is lost for good. One more write that depends on the chain shows that.
+  void play_with_restart_of_victim() {
+    draw_chain({.length_max = 3, .same_session = 0.5, .at_victim = 0});
+    for (const Key key : keys_newest_first()) read(chain_.front().session, key);  // so the older values precede the chain
+    hold_links_to(victim_);
+    write_chain();
+    for (Time left = random_.between(1, 2); left > 0; --left) write(victim_, unused_key());
+    crash(victim_, now_, now_ + 1 + odds_.step / 3);
+    now_ += random_.across(2 * odds_.step, odds_.restart);
+    release_links();
+    now_ += odds_.restart;
+    chain_.push_back({.session = chain_.back().session, .key = chain_.back().key});
+    write(chain_.back().session, chain_.back().key);
+    read_chain(victim_, victim_);
+  }
+
   void play_with_hidden_write() {
     draw_chain({});
     const std::size_t restarts_before = odds_.restart > 0 && random_.chance(0.15) ? 1 + random_.below(chain_.size() - 1) : 0;
@@ -128,7 +147,7 @@ class EpisodeDraw {
       link_to_previous(hop);
       if (hop > 0 && hop == restarts_before) restart_deaf(chain_[hop].session);
       hop == hidden_ ? write_hidden() : write(chain_[hop].session, chain_[hop].key);
-      if (hop == victim_writes_after) write(victim_, has_conflict ? chain_[hop].key : unused_key());
+      if (hop == victim_writes_after) write_at_victim(has_conflict ? chain_[hop].key : unused_key());
       if (hop == hidden_ && random_.chance(0.12)) wait_for_timeouts();  // the write may itself wait for the victim
     }
     if (random_.chance(0.2)) wait_for_timeouts();
@@ -141,11 +160,16 @@ class EpisodeDraw {
     for (const std::size_t session : {victim_, chain_[victim_writes_after].session}) read_chain(session, session);
   }
 
+  /// If versions come from a logical clock, the victim needs several writes to overtake the chain.
+  void write_at_victim(Key key) {
+    for (Time left = random_.between(1, 3); left > 0; --left) write(victim_, key);
+  }
+
   void write_chain() {
     for (std::size_t hop = 0; hop < chain_.size(); ++hop) link_to_previous(hop), write(chain_[hop].session, chain_[hop].key);
   }
 
-  void wait_for_timeouts() { now_ += random_.across(300 * kMillisecond, 8 * kSecond); }
+  void wait_for_timeouts() { now_ += random_.across(odds_.timeout / 25, odds_.timeout); }
 
   void link_to_previous(std::size_t hop) {
     if (chain_[hop].link == Hop::Link::reads_previous) read(chain_[hop].session, key_of(chain_[hop - 1]));

@@ -23,7 +23,8 @@
 namespace clio::run {
 namespace {
 
-// Of each 16 seeds, three have faults by the clock, and the others are played in rounds. The first two of these share all kinds out.
+// Of each 16 seeds, three have faults by the clock, and the others are played in rounds. The first two of these share all kinds out. The
+// included store has seven by the clock, because only those lose and reorder single messages.
 constexpr std::uint64_t kCycle = 16, kFirstByClock = 2, kSecondByClock = 6, kThirdByClock = 12;
 // Where rounds are rare, only this one has them, and most others have a focus.
 constexpr std::uint64_t kRareRounds = 8;
@@ -67,9 +68,8 @@ bool is_turn_of_episodes(const Swarm& swarm, std::uint64_t seed) {
 /// Episodes rely on the clock, so their runs have no faults at random times. Each run omits some of the episodes' own faults.
 Faults faults_of_episodes(const Swarm& swarm, const Faults& of_start, Random random) {
   Faults faults{.skew_max = of_start.skew_max, .drift_ppm = of_start.drift_ppm, .sync = of_start.sync, .forgets = of_start.forgets};
-  const bool has_tracer = swarm.allows("hold");
   if (faults.forgets != 0) faults.kills = 0.5;
-  if (has_tracer) faults.clock_jump = 2 * kSecond;
+  if (all_faults_of(swarm).clock_jump > 0) faults.clock_jump = 2 * kSecond;
   for (const std::string& item : swarm.fixed_items()) set_checked(faults, item);
   faults.swarm = swarm;
   faults.calm = of_start.calm, faults.preempts = of_start.preempts, faults.threads_for = of_start.threads_for;
@@ -79,19 +79,20 @@ Faults faults_of_episodes(const Swarm& swarm, const Faults& of_start, Random ran
   if (random.chance(0.8) && swarm.allows("clock")) odds.clock_jump = faults.clock_jump;
   if (random.chance(0.25) && swarm.allows("reset")) odds.resets = 0.1;
   if (!swarm.allows("reordering")) odds.overtaking = 0;
-  if (has_tracer) odds.holds = EpisodeOdds::Holds::queue;
+  if (swarm.is_of_store()) odds.timeout = 2 * kSecond;
+  if (swarm.allows("hold") && !swarm.is_of_store()) odds.holds = EpisodeOdds::Holds::queue;
   odds.moves = swarm.episodes == Swarm::Episodes::moving;
   return faults;
 }
 
 /// Replaces the faults and the workload that were drawn for the seed, unless the user's duration leaves no time for an episode.
 Scenario with_episodes(const Scenario& drawn, const SettingNames& fixed) {
-  constexpr std::size_t kOperations = 400;
+  const std::size_t operations = drawn.faults.swarm->is_of_store() ? 1200 : 400;
   constexpr Time kDurationMax = 300 * kSecond;  // idle servers cost time too
   Scenario scenario = drawn;
   scenario.faults = faults_of_episodes(*drawn.faults.swarm, drawn.faults, Random(drawn.seed).fork(kProfile).fork(hash_of("episodes")));
   scenario.workload.on_demand = false;
-  if (!fixed.contains("ops")) scenario.workload.operations = kOperations;
+  if (!fixed.contains("ops")) scenario.workload.operations = operations;
   if (!fixed.contains("duration")) scenario.duration = kDurationMax;
   const Episodes episodes = draw_episodes(scenario);
   if (!fixed.contains("duration")) scenario.duration = episodes.duration;
@@ -115,8 +116,9 @@ class ProfileDraw {
     const std::uint64_t place = seed_ % kCycle;
     if (is_for_named_faults()) return false;
     if (swarm_.has_rare_rounds()) return can_play_ && place == kRareRounds;
-    return can_play_ && !is_calm_upgrade() &&
-           (swarm_.only_rounds || (place != kFirstByClock && place != kSecondByClock && place != kThirdByClock));
+    const bool is_by_clock = swarm_.is_of_store() ? place % 4 >= 2 && place != kSingleOperations
+                                                  : place == kFirstByClock || place == kSecondByClock || place == kThirdByClock;
+    return can_play_ && !is_calm_upgrade() && (swarm_.only_rounds || !is_by_clock);
   }
   [[nodiscard]] bool has_single_operations() const {
     const std::uint64_t turn = swarm_.has_episodes() ? seed_ / 2 : seed_;
@@ -339,14 +341,16 @@ class ProfileDraw {
   }
 
   void draw_rounds() {
-    const auto allows = [&](std::string_view kind) { return swarm_.allows(kind); };
+    // Without connections, a reset only loses the messages that wait.
+    const auto allows = [&](std::string_view kind) { return swarm_.allows(kind == "reset" && swarm_.is_of_store() ? "loss" : kind); };
     const auto has = [&](const char* name) { return std::count(faults_.commands.begin(), faults_.commands.end(), name) > 0; };
-    const RoundBounds bounds{.time_scale = scale_,
-                             .round_trip_min = faults_.delay_min + faults_.delay_mean,
-                             .sync_max = slowest_,
-                             .allows = allows,
-                             .changes_members = has(kMembersName),
-                             .changes_versions = has(kVersionsName)};
+    const RoundBounds bounds{
+        .time_scale = scale_,
+        .round_trip_min = faults_.delay_min + faults_.delay_mean,
+        .sync_max = swarm_.slowest == 0 && swarm_.is_of_store() ? scale_ / (getenv("K_SYNC") ? atoi(getenv("K_SYNC")) : 12) : slowest_,
+        .allows = allows,
+        .changes_members = has(kMembersName),
+        .changes_versions = has(kVersionsName)};
     Random random = stream("odds");
     RoundOdds& odds = faults_.rounds.emplace(draw_round_odds(bounds, random));
     draw_odds_of_changes(odds, bounds, stream("odds of changes"));

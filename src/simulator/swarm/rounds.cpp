@@ -35,6 +35,9 @@ constexpr std::size_t kTourLengthMax = kTouredNodesMax * kTriesOnTour;
 // Timeouts, in time scales. An election may need several tries, and a recovery may need a snapshot too.
 constexpr Time kElectionTimeout = 4, kRecoveryTimeout = 10;
 
+/// With roles, nobody knows which of them elects a leader.
+std::size_t quorum_of(const Scenario& scenario) { return scenario.roles.empty() ? majority(scenario.nodes) : 2; }
+
 }  // namespace
 
 Rounds::Rounds(const Scenario& scenario, FaultRunner& runner, Hooks hooks, const Changes& changes)
@@ -47,6 +50,7 @@ Rounds::Rounds(const Scenario& scenario, FaultRunner& runner, Hooks hooks, const
       clients_(scenario.workload, Random(scenario.seed).fork(kPlan), 1 + odds_.time_scale / 10, hooks_.send),
       changes_(scenario, changes, faults_),
       sides_(scenario, changes_, random_),
+      followed_(quorum_of(scenario)),
       side_(cluster_.targets()) {}
 
 void Rounds::start(Time now) {
@@ -60,6 +64,17 @@ void Rounds::start(Time now) {
 
 void Rounds::wake(Time now) {
   if (next_phase_ != nullptr) run_next_phase(now);
+}
+
+void Rounds::round_began(Time at) {
+  round_began_ = at;
+  followed_ = FollowedNode(quorum_of(scenario_));
+}
+
+void Rounds::received(Time now, const Arrival& arrival) {
+  const bool is_late = arrival.at < round_began_;
+  if (!are_leaders_logged_ && followed_.shows_leader(arrival.from, arrival.to, now, is_late)) leads(now, arrival.from, /*is_logged=*/false);
+  if (traffic_.is_news(arrival)) stepped(now, arrival.to, /*is_sync=*/false);
 }
 
 void Rounds::stepped(Time now, Node node, bool is_sync) {

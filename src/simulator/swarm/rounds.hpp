@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "src/simulator/faults/signs.hpp"
 #include "src/simulator/swarm/round_changes.hpp"
 #include "src/simulator/swarm/round_clients.hpp"
 #include "src/simulator/swarm/round_faults.hpp"
@@ -29,6 +30,10 @@ class Rounds {
 
   void start(Time now);
   void wake(Time now);
+  /// Call this when a round begins in which some nodes can communicate.
+  void round_began(Time at);
+  /// Call this for each packet that a node has received from another. It calls stepped() and leads() as far as the traffic shows them.
+  void received(Time now, const Arrival& arrival);
   /// Call this for each step, that is, when the node has received a packet other than a heartbeat, or is about to finish a disk sync.
   void stepped(Time now, Node node, bool is_sync);
   /// Call this when the node has become the leader. `is_logged` is true if the node logged this, and false if only the traffic shows it.
@@ -160,6 +165,9 @@ class Rounds {
   // Observations of the run.
   RoundChanges::Leaders leaders_;
   bool are_leaders_logged_ = false;
+  Time round_began_ = 0;
+  FollowedNode followed_;
+  IdleTraffic traffic_;
   Node last_stepped_ = kNobody;
   Calm calm_;
   std::optional<StepCounts> commit_steps_;  ///< how many steps a bare majority needs for one commit; estimated in a calm round

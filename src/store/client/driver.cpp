@@ -76,7 +76,13 @@ void Driver::begin_planned(Time now, Session session, const Call& planned) {
   begin(client, session, command, now);
 }
 
+void Driver::allow_healing(Time now) {
+  postpones_healing_ = false;
+  if (plans_.plans_are_over()) heal(now);
+}
+
 void Driver::heal(Time now) {
+  if (postpones_healing_) return;
   world_.plan_is_over();
   plans_.healed(now);
 }

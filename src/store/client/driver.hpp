@@ -1,5 +1,6 @@
 #pragma once
 
+#include <deque>
 #include <string>
 #include <vector>
 
@@ -21,7 +22,7 @@ class Driver final : private run::PlanRunner::Sessions {
     virtual void ask(Session session, Node node, const ClientRequest& request) = 0;
     /// Call woken() with this number then.
     virtual void wake(Session session, Time at, std::uint64_t number) = 0;
-    /// Call next_operation() then.
+    /// Call next_operation() then. If add_call() is used, this must replace an earlier request for the session.
     virtual void begin_at(Session session, Time at) = 0;
     /// Every planned operation is over: heal, and call healed() if that has not been done.
     virtual void plan_is_over() = 0;
@@ -41,6 +42,12 @@ class Driver final : private run::PlanRunner::Sessions {
   void woken(Time now, Session session, std::uint64_t number);
   void answered(Time now, Node from, const Token& token, const Answer& answer);
   void healed(Time now) { healed_ = true, healed_at_ = now; }
+  /// Adds an operation of an idle session. The caller appends it to the run's plan at the end; see added_calls().
+  void add_call(Time now, const Call& call) { plans_.add(now, added_calls_.emplace_back(call)); }
+  [[nodiscard]] const std::deque<Call>& added_calls() const { return added_calls_; }
+  /// Between these two calls, the end of the plan does not heal the faults.
+  void postpone_healing() { postpones_healing_ = true; }
+  void allow_healing(Time now);
   [[nodiscard]] bool finished() const { return plans_.finished(); }
 
  private:
@@ -70,6 +77,8 @@ class Driver final : private run::PlanRunner::Sessions {
   std::vector<Client> clients_;
   std::vector<NodeSet> read_finally_at_;  ///< by key: the replicas that have answered a final read
   run::PlanRunner plans_;
+  std::deque<Call> added_calls_;
+  bool postpones_healing_ = false;
   bool healed_ = false;
   Time healed_at_ = 0;
 };

@@ -7,7 +7,7 @@ std::size_t node_count(const RunConfig& config) { return config.nodes + (config.
 
 RunResult prepared(const RunConfig& config) {
   RunResult run;
-  run.plan = run::plan_of(config, run::kPlan);
+  if (!config.calls_on_demand()) run.plan = run::plan_of(config, run::kPlan);
   if (config.schedule) {
     run.schedule = *config.schedule;
   } else if (config.faults.episodes) {

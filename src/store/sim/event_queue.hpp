@@ -10,21 +10,24 @@ namespace clio::store {
 
 /// Something that will happen at a moment of virtual time.
 struct Event {
-  enum class Kind : std::uint8_t { message, timer, disk_done, flush, free, fault_begins, fault_ends, wake_session, next_operation, heal, membership };
+  enum class Kind : std::uint8_t {
+    message, timer, disk_done, flush, free, fault_begins, fault_ends, wake_session, next_operation, heal, membership,
+    // Only in runs with rounds (simulated_rounds.cpp).
+    end_of_link, release_link, end_of_sync, wake_rounds, end_of_rounds
+  };
   Time at = 0;
-  std::uint64_t order = 0;  ///< what was scheduled first happens first among equals
+  std::uint64_t order = 0;  ///< among events of the same time; those without one come last, in the order in which they were scheduled
   Kind kind = Kind::message;
   std::uint32_t who = 0;    ///< node, session, or fault of the schedule
   std::uint64_t what = 0;   ///< message (place in the pool), timer, whether to be a member
   std::uint64_t life = 0;   ///< of a node, of a timer, of a session's wake-up: void if it is no longer that one
 };
 
-/// Events by time, then faults first, then by when they were scheduled.
+/// Events by time, then by Event::order.
 class EventQueue {
  public:
   void add(Event event) {
-    const bool is_fault = event.kind == Event::Kind::fault_begins || event.kind == Event::Kind::fault_ends;
-    event.order = ++scheduled_ + (is_fault ? 0 : std::uint64_t{1} << 62);
+    if (event.order == 0) event.order = ++scheduled_ + (std::uint64_t{1} << 62);
     heap_.push_back(event);
     std::push_heap(heap_.begin(), heap_.end(), later);
   }

@@ -37,7 +37,7 @@ std::string context_text(const Context& context) {
 Simulation::Simulation(const RunConfig& config)
     : config_(config), random_(config.seed), run_(prepared(config)),
       network_(config.faults, node_count(config), config.nodes, config.workload.sessions, random_.fork(run::kNetwork)),
-      machines_(node_count(config)), protocols_(config.nodes, nullptr), invariants_(config.protocol->invariants(config.protocol_options())),
+      next_operations_(Driver::sessions_max(config)), machines_(node_count(config)), protocols_(config.nodes, nullptr), invariants_(config.protocol->invariants(config.protocol_options())),
       driver_(config, run_, *this) {
   CLIO_ASSERT(config.nodes >= 1 && machines_.size() <= kNodesMax && config.workload.sessions >= 1 && config.workload.keys >= 1);
   for (const Fault& fault : run_.schedule) {
@@ -59,6 +59,7 @@ Simulation::Simulation(const RunConfig& config)
 
 RunResult Simulation::run() {
   driver_.start(now_);
+  if (queues_messages_) begin_rounds();
   for (std::size_t i = 0; i < machines_.size(); ++i) start(node_at(i));
   while (!driver_.finished() && !stopped() && !events_.empty()) {
     const Event event = events_.take();
@@ -74,6 +75,7 @@ RunResult Simulation::run() {
     if (machines_[i].clock(now_) != now_) run_.fault_effects["skewed clock"].count(1);
   }
   run_.message_faults = network_.message_faults();
+  if (rounds_) finish_rounds();
   if (!config_.schedule) add_asked(config_, config_.protocol->managed, run_.fault_effects);
   return std::move(run_);
 }
@@ -115,7 +117,14 @@ void Simulation::handle(const Event& event) {
     case Event::Kind::fault_ends: return faults_.end(event.who);
     case Event::Kind::heal: return heal();
     case Event::Kind::wake_session: return driver_.woken(now_, session_at(event.who), event.life);
-    case Event::Kind::next_operation: return driver_.next_operation(now_, session_at(event.who));
+    case Event::Kind::next_operation:
+      if (event.life == next_operations_[event.who]) driver_.next_operation(now_, session_at(event.who));
+      return;
+    case Event::Kind::end_of_link:
+    case Event::Kind::release_link:
+    case Event::Kind::end_of_sync:
+    case Event::Kind::wake_rounds:
+    case Event::Kind::end_of_rounds: return handle_in_rounds(event);
   }
 }
 
@@ -188,15 +197,16 @@ void Simulation::lose_messages(Node from, NodeSet to) {
     const bool is_to_peer = message.to < machines_.size() && to.contains(node_at(message.to));
     if (message.from == index(from) && is_to_peer && message.arrives_at >= now_) message.is_lost = true;
   }
+  for (const Node peer : to) drop_queue({index(from), index(peer)}, "the sender crashed");
 }
 
 void Simulation::step(Node node, const Input& input) {
   Machine& machine = machines_[index(node)];
   effects_.clear();
   effects_.explanation = config_.explanation;
-  effects_.traces_explanations = config_.trace;
+  effects_.traces_explanations = config_.trace || (rounds_ && getenv("K_EXPLAIN"));
   effects_.goals = &run_.goals;
-  effects_.wall_clock = machine.clock(now_);
+  effects_.wall_clock = machine.clock(now_) + machine.jump;
   machine.protocol->step(machine.clock(now_), input, effects_);
   ++run_.count.steps;
   if (machine.step_time > 0) {
@@ -242,6 +252,8 @@ void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t fr
         machine.syncing = true;
         machine.deferred.assign(std::make_move_iterator(effects.begin() + static_cast<std::ptrdiff_t>(i) + 1), std::make_move_iterator(effects.end()));
         events_.add({.at = now_ + takes, .kind = Event::Kind::disk_done, .who = who, .life = machine.life});
+        constexpr Time kBeforeEnd = 2;  // a crash then still comes in time to undo the sync
+        if (rounds_) events_.add({.at = now_ + std::max<Time>(0, takes - kBeforeEnd), .kind = Event::Kind::end_of_sync, .who = who, .life = machine.life});
         return;
       }
       if (!machine.flush_planned) {
@@ -271,6 +283,7 @@ void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t fr
       transmit(who, endpoint(reply->token.session), std::move(*reply));
     } else if (auto* note = std::get_if<Note>(&effect)) {
       if (config_.replay.hold_answers) note_held(node, *note);
+      if (rounds_) note_in_rounds(node, *note);
       if (config_.trace) trace({.at = now_, .what = TraceEvent::What::noted, .node = node, .note = std::move(*note)});
     }
   }
@@ -359,6 +372,7 @@ void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std
     }
     return;
   }
+  const Event::Kind kind = queues_messages_ && bytes != nullptr && from != to ? Event::Kind::end_of_link : Event::Kind::message;
   const auto put = [&](MessageUnderWay message, Time delay) {
     message.arrives_at = now_ + delay;
     bytes_in_flight_ += message.weight();
@@ -371,7 +385,7 @@ void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std
       free_.pop_back();
       pool_[place] = std::move(message);
     }
-    events_.add({.at = now_ + delay, .kind = Event::Kind::message, .who = to, .what = place});
+    events_.add({.at = now_ + delay, .kind = kind, .who = to, .what = place});
   };
   if (fate.second_delay > 0) put({from, to, fate.number, true, content}, fate.second_delay);
   put({from, to, fate.number, false, std::move(content)}, fate.delay);
@@ -390,20 +404,22 @@ MessageUnderWay Simulation::take_message(std::uint64_t place) {
   return std::move(pool_[place]);
 }
 
+void Simulation::drop(std::uint64_t place, const char* why) {
+  const MessageUnderWay message = take_message(place);
+  ++run_.count.lost;
+  if (config_.trace && std::holds_alternative<std::string>(message.content))
+    trace({.at = now_, .what = TraceEvent::What::dropped, .node = node_at(message.from), .peer = node_at(message.to), .message = message.number, .text = why});
+}
+
 void Simulation::arrive(const Event& event) {
   if (event.who < machines_.size()) {
     Machine& machine = machines_[event.who];
     const Node node = node_at(event.who);
-    if (machine.protocol != nullptr && !pool_[event.what].is_lost && held_back(machine, event)) return;
+    if (pool_[event.what].is_lost) return drop(event.what, "the sender crashed");
+    if (machine.protocol == nullptr) return drop(event.what, "the receiver is down");
+    if (held_back(machine, event)) return;
     const MessageUnderWay message = take_message(event.what);
     const auto* bytes = std::get_if<std::string>(&message.content);
-    if (machine.protocol == nullptr || message.is_lost) {
-      ++run_.count.lost;
-      if (config_.trace && bytes != nullptr) {
-        trace({.at = now_, .what = TraceEvent::What::dropped, .node = node_at(message.from), .peer = node, .message = message.number, .text = message.is_lost ? "the sender crashed" : "the receiver is down"});
-      }
-      return;
-    }
     if (bytes == nullptr) {
       const auto& request = std::get<ClientRequest>(message.content);
       if (aimed_) aimed_->requested(index(request.token.session), node);
@@ -429,6 +445,7 @@ void Simulation::arrive(const Event& event) {
 void Simulation::ask(Session session, Node node, const ClientRequest& request) {
   if (traces_contexts()) contexts_[request.token].first = context_text(request.context);
   transmit(endpoint(session), static_cast<run::Endpoint>(index(node)), request);
+  if (rounds_) rounds_->requested(now_, index(session), node);
 }
 
 void Simulation::wake(Session session, Time at, std::uint64_t number) {
@@ -436,7 +453,9 @@ void Simulation::wake(Session session, Time at, std::uint64_t number) {
 }
 
 void Simulation::begin_at(Session session, Time at) {
-  events_.add({.at = at, .kind = Event::Kind::next_operation, .who = static_cast<std::uint32_t>(index(session))});
+  // Rounds start several sessions at once. Their replay schedules them earlier, and must keep their order.
+  const std::uint64_t order = queues_messages_ ? (std::uint64_t{1} << 61) + index(session) : 0;
+  events_.add({.at = at, .order = order, .kind = Event::Kind::next_operation, .who = static_cast<std::uint32_t>(index(session)), .life = ++next_operations_[index(session)]});
 }
 
 void Simulation::invoked(std::size_t operation, const Token& token) {
@@ -446,7 +465,13 @@ void Simulation::invoked(std::size_t operation, const Token& token) {
 }
 
 void Simulation::completed(std::size_t operation, const Token& token) {
-  if (aimed_) aimed_->update_ended(index(token.session), run_.operations[operation].status == Completed::Status::ok);
+  const Recorded& ended = run_.operations[operation];
+  const bool succeeded = ended.status == Completed::Status::ok;
+  if (aimed_) aimed_->update_ended(index(token.session), succeeded);
+  if (rounds_ && !ended.final_read) {
+    const Call call{.session = index(token.session), .operation = ended.command.operation, .key = ended.command.key};
+    rounds_->call_ended(now_, call, succeeded, ended.node == kNobody ? NodeSet() : NodeSet().with(ended.node));
+  }
   if (!config_.trace) return;
   trace({.at = now_, .what = TraceEvent::What::completed, .token = token, .operation = operation, .text = std::string(name_of(run_.operations[operation].status))});
   if (const auto contexts = contexts_.extract(token)) std::tie(run_.trace.back().token_sent, run_.trace.back().token_returned) = contexts.mapped();
@@ -454,11 +479,13 @@ void Simulation::completed(std::size_t operation, const Token& token) {
 
 // Faults.
 
+/// Faults come before the other events of their time, and in the order of the schedule, whenever they were added to it.
 void Simulation::due(Time at, std::size_t fault, bool begins) {
-  events_.add({.at = at, .kind = begins ? Event::Kind::fault_begins : Event::Kind::fault_ends, .who = static_cast<std::uint32_t>(fault)});
+  events_.add({.at = at, .order = 2 * fault + (begins ? 1 : 2), .kind = begins ? Event::Kind::fault_begins : Event::Kind::fault_ends, .who = static_cast<std::uint32_t>(fault)});
 }
 
 void Simulation::announce(const Fault& fault, bool begins) {
+  if (queues_messages_) announce_in_rounds(fault, begins);
   if (!config_.trace) return;
   TraceEvent event{.at = now_, .what = begins ? TraceEvent::What::fault : TraceEvent::What::healed, .text = text_of(fault, config_.naming())};
   if (begins) event.label = label_of(fault, config_.naming());
@@ -486,6 +513,7 @@ void Simulation::set_member(Node node, bool member) {
 void Simulation::heal() {
   if (faults_.healed()) return;
   faults_.heal();
+  healed_at_ = now_;
   for (std::size_t i = 0; i < machines_.size(); ++i) {
     if (!machines_[i].member) set_member(node_at(i), true);  // a spare whose time had not come
   }

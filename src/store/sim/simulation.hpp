@@ -11,6 +11,7 @@
 #include "src/store/run/run.hpp"
 #include "src/store/sim/event_queue.hpp"
 #include "src/simulator/swarm/aimed_crashes.hpp"
+#include "src/simulator/swarm/rounds.hpp"
 #include "src/simulator/faults/network.hpp"
 
 namespace clio::store {
@@ -28,6 +29,7 @@ struct Machine {
   // The clock: real time since the start of the run, plus skew, plus drift.
   Time skew = 0;
   std::int64_t drift_ppm = 0;
+  Time jump = 0;  ///< moves only the wall clock, and not the timers
   [[nodiscard]] Time clock(Time now) const { return now + skew + now * drift_ppm / 1'000'000; }
   /// How long the clock takes for `interval` of its own.
   [[nodiscard]] Time real(Time interval) const { return (interval * 1'000'000 + 1'000'000 + drift_ppm - 1) / (1'000'000 + drift_ppm); }
@@ -71,6 +73,7 @@ class Simulation final : private Driver::World, private run::FaultRunner::Nodes 
   void arrive(const Event& event);
   [[nodiscard]] bool is_flooded() const;
   [[nodiscard]] MessageUnderWay take_message(std::uint64_t place);
+  void drop(std::uint64_t place, const char* why);
 
   // Faults.
   void due(Time at, std::size_t fault, bool begins);
@@ -81,7 +84,26 @@ class Simulation final : private Driver::World, private run::FaultRunner::Nodes 
   void set_paused(Node node, bool paused) override;
   void set_slow(Node node, Time step) override { machines_[index(node)].step_time = step; }
   void set_member(Node node, bool member) override;
+  void move_clock(Node node, Time by) override { machines_[index(node)].jump += by; }
   void heal();
+
+  // Rounds (simulated_rounds.cpp).
+  using Link = std::pair<run::Endpoint, run::Endpoint>;
+  struct LinkQueue {
+    std::deque<Event> messages;
+    bool is_draining = false;  ///< a release_link event is scheduled
+  };
+  void begin_rounds();
+  void finish_rounds();
+  void handle_in_rounds(const Event& event);
+  void announce_in_rounds(const Fault& fault, bool begins);
+  void note_in_rounds(Node node, const Note& note);
+  [[nodiscard]] run::Arrival arrival_of(const Event& event) const;
+  void reach_end_of_link(const Event& event);
+  void release(Link link);
+  void leave_link(Event event);
+  void drop_queue(Link link, const char* why);
+  void reset_connections(Node node, NodeSet only_to) override;
 
   // Clients.
   void ask(Session session, Node node, const ClientRequest& request) override;
@@ -118,6 +140,12 @@ class Simulation final : private Driver::World, private run::FaultRunner::Nodes 
   run::Network network_;
   run::FaultRunner faults_{run_.schedule, network_, *this};
   std::optional<run::AimedCrashes> aimed_;
+  const bool queues_messages_ = config_.queues_messages();
+  std::optional<run::Rounds> rounds_;
+  std::uint64_t rounds_wake_ = 0;  ///< the number of the newest wake_rounds event
+  std::map<Link, LinkQueue> link_queues_;
+  Time healed_at_ = 0;
+  std::vector<std::uint64_t> next_operations_;  ///< by session: the number of the newest next_operation event
   std::vector<Machine> machines_;
   std::vector<const Protocol*> protocols_;  ///< of the replicas, for the invariants
   std::unique_ptr<Invariants> invariants_;

@@ -126,6 +126,11 @@ std::optional<std::string> objection_to(const ServersToRun& servers, const Spell
 std::optional<std::string> objection_to(const TestDescription& test, const Spelling& spelling) {
   const auto& name = spelling.name;
   const run::Scenario& scenario = test.scenario;
+  const bool has_only_rounds = scenario.faults.swarm && scenario.faults.swarm->only_rounds;
+  if (has_only_rounds && scenario.nodes < 2)
+    return "the fault setting \"rounds\" needs at least 2 nodes; for a single node, use \"swarm\" instead";
+  if (test.is(kProtocol) && !test.simulated() && (has_only_rounds || scenario.queues_messages() || scenario.faults.clock_every > 0))
+    return "rounds, holds without an amount and clock jumps need " + std::string(spelling.simulator);
   if (test.is(kProtocol)) return contradiction_in(test.of_store());
   if (std::optional<std::string> objection = test.is(kWithClients) ? objection_to(test.servers(), spelling) : std::nullopt)
     return objection;
@@ -139,8 +144,6 @@ std::optional<std::string> objection_to(const TestDescription& test, const Spell
     return name("cas-ratio") + " cannot be used with " + name("scans") + ", because that workload only inserts new keys";
   if (const std::optional<std::string> need = scenario.plan ? std::nullopt : need_of_majority(scenario))
     return "the check that a majority stays available needs " + *need;
-  if (scenario.faults.swarm && scenario.faults.swarm->only_rounds && scenario.nodes < 2)
-    return "the fault setting \"rounds\" needs at least 2 nodes; for a single node, use \"swarm\" instead";
   if (!test.simulated() && scenario.date != run::kUsualDate) return name("date") + " needs " + std::string(spelling.simulator);
   if (!test.simulated() && scenario.cores && !scenario.plan) return name("cores") + " needs " + std::string(spelling.simulator);
   if (!test.simulated() && test.given.seeds_per_start > 1)

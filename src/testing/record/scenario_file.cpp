@@ -243,7 +243,7 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
       if (other != nullptr) fault.other_side = node_set(*other, where + ".against", reachable, config.roles);
       if (other != nullptr && (fault.other_side.empty() || !fault.other_side.intersected(fault.side).empty())) expected(where + ".against", *other, "at least one node, and no node that is also in \"side\"");
     }
-    const bool delays = fault.kind == Kind::hold && (!servers || members.find("amount") != nullptr);
+    const bool delays = fault.kind == Kind::hold && members.find("amount") != nullptr;
     if (type_of(fault.kind).pace.amount != nullptr || delays || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
     if (fault.kind == Kind::hold && !delays) fault.overtaken = members.truth("overtaken", false), fault.connects = members.truth("connects", false);
     if (fault.kind == Kind::round) fault.amount = members.number("amount", 0, kLongest, 0), fault.connects = members.truth("connects", false);

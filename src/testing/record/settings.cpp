@@ -132,7 +132,7 @@ const Setting kSettings[] = {
     {"bursts", "RATIO", kAsked, kWithWorkload, "Fraction of operations sent without a pause", CLIO_NUMBER(c.workload.bursts, 0.0, 1.0)},
     {"final-reads", "yes|no", kAsked, kWithWorkload, "Read every key at the end, after all faults have healed", CLIO_CHOICE(c.workload.final_reads, kYesNo)},
     {"opening-reads", "yes|no", kAsked, kStartedServers, "With --server or --launch, read every key before the run. With 'no', faults can also hit the servers during start-up, but all keys must be empty initially", CLIO_CHOICE(c.workload.opening_reads, kYesNo)},
-    {"on-demand", "yes|no", kAsked, kStartedServers, "If faults are injected in rounds, let each round decide when the clients send requests. Then --ops is only an upper limit, and --think has no effect", CLIO_CHOICE(c.workload.on_demand, kYesNo)},
+    {"on-demand", "yes|no", kAsked, kProtocol | kStartedServers, "If faults are injected in rounds, let each round decide when the clients send requests. Then --ops is only an upper limit, and --think has no effect", CLIO_CHOICE(c.workload.on_demand, kYesNo)},
     {"majority-serves", "yes|no", kChecks, kStartedServers, "With --server or --launch, check that a majority accepts an update while the other nodes stay partitioned", CLIO_CHOICE(c.majority_serves, kYesNo)},
     {"rejoin", "yes|no", kChecks, kStartedServers, "With --server or --launch, check that every node rejoins the cluster. At the end of the run, Clio pauses one minority after another, and each time the remaining nodes must accept an update. A swarm enables this check if the cluster passes it without faults", CLIO_CHOICE(c.rejoin, kYesNo)},
     {"faults", "none|all|swarm|LIST", kFaults, kWithFaults | kMaelstrom, "Faults to inject, separated by commas, such as crash,loss=0.05. With 'swarm' or 'rounds', the faults and the workload are generated from the seed",
@@ -274,6 +274,9 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
   if (!config.workload.object.empty() || !config.workload.is_plain()) return "the included store supports only registers, not other objects, transactions or scans";
   if (const std::string_view member = run::member_only_for_servers(config.faults); !member.empty())
     return "the included store does not support \"" + std::string(member) + "\", which applies only to --server and --system";
+  const auto is_jump = [](const run::Fault& fault) { return fault.kind == run::Fault::Kind::clock; };
+  const bool has_jumps = config.faults.clock_every + config.faults.clock_for + config.faults.clock_jump > 0 || (config.schedule && std::ranges::any_of(*config.schedule, is_jump));
+  if (has_jumps && !protocol.reads_clock) return "clock jumps do not affect " + name + ", because it never reads the wall clock";
   for (const Setting& setting : settings()) {
     if ((setting.kinds & kProtocol) == 0 && setting.get(config) != setting.get(run::Scenario()))
       return "the included store does not support \"" + std::string(setting.name) + "\", which applies only to --server and --system";

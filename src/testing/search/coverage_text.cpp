@@ -165,7 +165,7 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   if (const std::string untried = untried_faults(coverage); !untried.empty()) lines.push_back("not tried: " + untried);
   if (!coverage.goals.empty()) {
     const std::size_t met = names_where(coverage.goals, [](std::uint64_t runs) { return runs > 0; }).size();
-    lines.push_back(with_commas(met) + " of " + many(coverage.goals.size(), "server assertion") + " met in at least one run");
+    lines.push_back(with_commas(met) + " of " + many(coverage.goals.size(), "assertion") + " met in at least one run");
   }
   for (const auto& [rule, count] : coverage.rules) {
     if (count > 0) lines.push_back(many(count, "log line") + " checked by the rule \"" + rule + "\"");

@@ -201,7 +201,7 @@ void add_warnings_of_assertions(const Coverage& coverage, std::vector<Warning>& 
   const std::size_t count = unmet.size();
   unmet.resize(std::min(count, kNamedMax));
   if (count == 0) return;
-  found.push_back({"not-reached", "not tested: no run reached the situation described by " + many(count, "server assertion") + ": " +
+  found.push_back({"not-reached", "not tested: no run reached the situation described by " + many(count, "assertion") + ": " +
                                       joined(unmet, ", ", [](const std::string& goal) { return "\"" + goal + "\""; }) +
                                       (count > kNamedMax ? ", and more (result.json and --tested list them all)" : "")});
 }

@@ -52,6 +52,7 @@ class ShortRunSearch {
     Scenario scenario = best_.scenario;
     scenario.start_seed = scenario.seed_of_start();
     scenario.fewer_rounds = {profile_seed_, rounds};
+    scenario.faults.rounds->rounds = rounds;
     scenario.seed = seed;
     const TemporaryFolder folder;
     Site site = options_.site;

@@ -8,6 +8,7 @@
 #include "checker/support/sort_and_unique.hpp"
 #include "src/simulator/api/api.hpp"
 #include "src/simulator/scenario/deal.hpp"
+#include "src/simulator/scenario/fault_table.hpp"
 #include "src/simulator/scenario/time_scale.hpp"
 #include "src/simulator/swarm/episodes.hpp"
 #include "src/simulator/swarm/same_past.hpp"
@@ -36,7 +37,10 @@ std::vector<Shape> shapes_for(const TestDescription& test, const Workload& workl
   // A list shows each of its updates anyway.
   if (std::ranges::any_of(kSessionGuarantees, is_asked) && workload.object != "list") shapes.push_back(Shape::one_writer);
   // In real time, the final reads of so many keys at a silent node would outlast the limit of a run.
-  if (is_asked(&kEventual) && workload.is_plain() && test.simulated()) shapes.push_back(Shape::many_keys);
+  if (!workload.is_plain() || !test.simulated() || !(is_asked(&kEventual) || is_asked(&kCausalConvergent))) return shapes;
+  // Most causal bugs need shared keys, so the first start keeps them.
+  if (shapes.empty() && !is_asked(&kEventual)) shapes.push_back(Shape::usual);
+  shapes.push_back(Shape::many_keys);
   return shapes;
 }
 
@@ -60,6 +64,15 @@ Shape shape_of_start(const TestDescription& test) {
   const std::vector<Shape> shapes = shapes_for(test, test.scenario.workload);
   const std::uint64_t turn = test.scenario.seed_of_start() % 3;
   return shapes.empty() || turn == 0 ? Shape::usual : turn == 1 ? shapes.front() : shapes.back();
+}
+
+/// Rounds need the simulator. Only a script that reads the wall clock notices its jumps.
+void fit_to_protocol(Swarm& swarm, const TestDescription& test) {
+  const store::Setup& setup = std::get<store::Setup>(test.what);
+  if (!test.simulated()) std::erase_if(swarm.kinds, [](const Swarm::Kind& kind) { return kind.name == kRoundsName; });
+  if (setup.protocol->any_writer && !store::reads_are_local(setup.reads)) swarm.is_leaderless = true;
+  const auto clock = std::ranges::find(swarm.kinds, name_of(Fault::Kind::clock), &Swarm::Kind::name);
+  if (setup.protocol->reads_clock && clock != swarm.kinds.end()) clock->usual = *type_of(Fault::Kind::clock).in_servers;
 }
 
 }  // namespace
@@ -130,6 +143,7 @@ TestDescription FaultProfiles::of_seed(std::uint64_t seed) const {
     return test;
   }
   constexpr std::int64_t kOperationsMax = 2000;  // they cost far less than those of servers
+  fit_to_protocol(*config.faults.swarm, test);
   draw_profile(config, fixed_, shape_of_start(test), kOperationsMax);
   if (!fixed_.contains("snapshot-every"))
     protocol->options.snapshot_every = static_cast<std::size_t>(Random(seed).fork(kChoices).fork(hash_of("snapshot-every")).across(2, 200));

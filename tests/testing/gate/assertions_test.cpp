@@ -137,7 +137,7 @@ TEST_F(AssertingServers, ListWhatNoRunHasMet) {
   ASSERT_EQ(gate(), 0) << said();
   const run::Coverage::ByName<std::uint64_t> goals{{"a snapshot is sent", 0}, {"a vote is refused", 1}, {"logs differ", 0}};
   EXPECT_EQ(result().cases.at(0).coverage.goals, goals);
-  EXPECT_TRUE(has_said("not tested: no run reached the situation described by 2 server assertions")) << said();
+  EXPECT_TRUE(has_said("not tested: no run reached the situation described by 2 assertions")) << said();
 }
 
 TEST(Bug, NeedsMoreCleanRunsTheRarerAndTheLessKnownItIs) {

@@ -24,6 +24,7 @@
 #include "src/testing/record/settings.hpp"
 #include "src/testing/record/tcp_run.hpp"
 #include "src/testing/subjects/included_store.hpp"
+#include "src/simulator/run/round_account.hpp"
 #include "src/simulator/scenario/time_units.hpp"
 #include "src/store/run/settling.hpp"
 #include "src/support/text/words.hpp"
@@ -188,7 +189,12 @@ class RecordCommand final : public Command {
     if (!real) out << "; " << counted(run.count.syncs, "sync");
     out << '\n';
     if (scenario.config.faults.swarm) out << wrapped(profile_text(scenario.config, scenario.config.protocol->managed), 100, "  ") << '\n';
-    for (const run::Fault& fault : faults_begun(run, scenario.config)) out << "  " << fault_in_words(fault, scenario.config.naming()) << '\n';
+    std::vector<run::Fault> faults = faults_begun(run, scenario.config);
+    if (scenario.config.plays_rounds()) {
+      for (const std::string& round : run::rounds_in_words(run::rounds_of(faults), faults, scenario.config.naming())) out << wrapped(round, 100, "  ") << '\n';
+      std::erase_if(faults, [](const run::Fault& fault) { return fault.kind != run::Fault::Kind::clock; });
+    }
+    for (const run::Fault& fault : faults) out << "  " << fault_in_words(fault, scenario.config.naming()) << '\n';
     if (scenario.config.workload.final_reads && !store::has_final_reads(scenario.config)) {
       out << "  the replicas may not have converged, so the last reads are not final reads;\n  to check the model 'eventual', pass --settle " << store::settling_time(scenario.config) << " or more\n";
     }
