@@ -5,7 +5,7 @@ find_package(SQLite3 REQUIRED)
 
 file(GLOB_RECURSE clio_store_sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER clio_store_sources EXCLUDE REGEX "/src/store/net/")
-clio_tiered_library(clio_store SOURCES ${clio_store_sources} HOT "(client|core|manager|run|sim)/[a-z]+" "protocols/(async_)?primary_backup[a-z_]*")
+clio_tiered_library(clio_store SOURCES ${clio_store_sources} HOT "(client|core|manager|run|sim)/[a-z]+" "hand/(explore|successors|transitions)" "protocols/(async_)?primary_backup[a-z_]*")
 target_link_libraries(clio_store PUBLIC clio_run PRIVATE clio_adapters ${CLIO_LUA} clio_build_options)
 target_include_directories(clio_store SYSTEM PRIVATE ${CLIO_LUA_HEADERS})
 target_include_directories(clio_store PUBLIC ${PROJECT_SOURCE_DIR})

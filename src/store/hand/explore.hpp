@@ -56,13 +56,13 @@ struct Exploration {
   std::size_t bytes = 0;  ///< the approximate memory use of the search
 };
 
-/// Searches all schedules of a step-by-step run, breadth first and on one thread. The result depends only on the arguments.
+/// Searches all schedules of a step-by-step run, breadth first and on `jobs` threads. Apart from Exploration::bytes, the result does not
+/// depend on their number.
 ///
-/// The callback `acceptable` checks a client history, and returns false for a violation. It is called once or twice for each possible
-/// history, with a RunResult that contains only `operations`. The callback `go_on` runs every few thousand states, and returns false to
-/// stop the search.
-/// Precondition: HandRun::refusal(config) is empty, and `config` has a session for each client.
+/// The callback `acceptable` checks a client history, and returns false for a violation. It is called at least once for each possible
+/// history, by any of the threads, with a RunResult that contains only `operations`. The callback `go_on` runs every few thousand states,
+/// and returns false to stop the search. Precondition: HandRun::refusal(config) is empty, and `config` has a session for each client.
 [[nodiscard]] Exploration explore(const RunConfig& config, const Bounds& bounds, const std::function<bool(const RunResult&)>& acceptable,
-                                  const std::function<bool(const Exploration&)>& go_on);
+                                  const std::function<bool(const Exploration&)>& go_on, unsigned jobs = 1);
 
 }  // namespace clio::store

@@ -4,11 +4,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
-#include <functional>
+#include <optional>
 #include <span>
-#include <string_view>
 #include <utility>
 #include <vector>
+
+#include "checker/support/hash_bytes.hpp"
 
 namespace clio::store {
 
@@ -18,17 +19,21 @@ class RowNumbers {
  public:
   using Row = std::span<const std::uint32_t>;
 
+  [[nodiscard]] static std::uint32_t hash_of(Row row) { return static_cast<std::uint32_t>(hash_bytes(row.data(), row.size_bytes())); }
+
+  /// `hash` is hash_of(row), here and below.
+  [[nodiscard]] std::optional<std::uint32_t> find(Row row, std::uint32_t hash) const {
+    const std::uint32_t number = slots_[slot_of(row, hash)].number;
+    return number == kFree ? std::nullopt : std::optional(number);
+  }
+  /// Begins to load the memory that add() will need.
+  void prefetch(std::uint32_t hash) const { __builtin_prefetch(&slots_[hash & (slots_.size() - 1)]); }
+
   /// Returns the row's number, and whether the row is new.
-  std::pair<std::uint32_t, bool> add(const std::vector<std::uint32_t>& row) {
+  std::pair<std::uint32_t, bool> add(Row row, std::uint32_t hash) {
     if (2 * rows_.size() >= slots_.size()) grow();
-    const auto hash = static_cast<std::uint32_t>(
-        std::hash<std::string_view>()({reinterpret_cast<const char*>(row.data()), row.size() * sizeof(std::uint32_t)}));
-    std::size_t at = hash & (slots_.size() - 1);
-    for (; slots_[at].number != kFree; at = (at + 1) & (slots_.size() - 1)) {
-      if (slots_[at].hash != hash) continue;
-      const Row known = (*this)[slots_[at].number];
-      if (std::ranges::equal(known, row)) return {slots_[at].number, false};
-    }
+    const std::size_t at = slot_of(row, hash);
+    if (slots_[at].number != kFree) return {slots_[at].number, false};
     if (blocks_.empty() || blocks_.back().size() + row.size() >= blocks_.back().capacity()) {
       blocks_.emplace_back().reserve(std::max(kBlock, row.size() + 1));
     }
@@ -54,8 +59,16 @@ class RowNumbers {
     std::uint32_t hash = 0, number = kFree;
   };
 
+  /// The row's slot, or else the free slot where it belongs.
+  [[nodiscard]] std::size_t slot_of(Row row, std::uint32_t hash) const {
+    std::size_t at = hash & (slots_.size() - 1);
+    while (slots_[at].number != kFree && (slots_[at].hash != hash || !std::ranges::equal((*this)[slots_[at].number], row)))
+      at = (at + 1) & (slots_.size() - 1);
+    return at;
+  }
+
   void grow() {
-    for (const Slot& slot : std::exchange(slots_, std::vector<Slot>(std::max<std::size_t>(64, 2 * slots_.size())))) {
+    for (const Slot& slot : std::exchange(slots_, std::vector<Slot>(2 * slots_.size()))) {
       if (slot.number == kFree) continue;
       std::size_t at = slot.hash & (slots_.size() - 1);
       while (slots_[at].number != kFree) at = (at + 1) & (slots_.size() - 1);
@@ -65,7 +78,7 @@ class RowNumbers {
 
   std::deque<std::vector<std::uint32_t>> blocks_;
   std::deque<const std::uint32_t*> rows_;  ///< where each row starts in blocks_; a row is stored as its length and then its words
-  std::vector<Slot> slots_;
+  std::vector<Slot> slots_ = std::vector<Slot>(64);
 };
 
 }  // namespace clio::store

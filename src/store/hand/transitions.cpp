@@ -23,11 +23,8 @@ class Transitions::Collector final : public Cluster::Listener {
   Collector(Transitions& transitions, Outcome& outcome, Step::Crash crash) : transitions_(transitions), outcome_(outcome), crash_(crash) {}
 
   void sent(Node from, const Send& message) override {
-    const auto [known, fresh] =
-        transitions_.message_numbers_.try_emplace(bytes_of(from, message.to, message.bytes), transitions_.messages_.size());
-    if (fresh) transitions_.messages_.push_back({from, message.to, message.bytes, only_affects_timers(transitions_.entry_, message.bytes)});
-    if (fresh) transitions_.content_bytes_ += 2 * known->first.size();
-    outcome_.sent.push_back(known->second);
+    const auto make = [&] { return Message{from, message.to, message.bytes, only_affects_timers(transitions_.entry_, message.bytes)}; };
+    outcome_.sent.push_back(transitions_.messages_.number_of(bytes_of(from, message.to, message.bytes), make));
     has_acted_ = true;
   }
   void replied(Node from, const Reply& reply) override {
@@ -49,22 +46,24 @@ class Transitions::Collector final : public Cluster::Listener {
   bool has_acted_ = false;
 };
 
-Transitions::Transitions(const Entry& entry, const Options& options) : entry_(entry), cluster_(entry, options) {
-  if (entry.script != nullptr) invariants_ = entry.invariants(options);
+Transitions::Shared::Shared(const Entry& protocol, const Options& options)
+    : entry(protocol), first(protocol, options), invariants(protocol.script != nullptr ? protocol.invariants(options) : nullptr) {}
+
+std::size_t Transitions::Shared::bytes() {
+  return hosts.bytes(kHostBytes) + messages.bytes(sizeof(Message)) + outcomes.bytes(kOutcomeBytes) + waits_for_ever.bytes() +
+         breaks_invariant.bytes();
+}
+
+Transitions::Transitions(Shared& shared) : shared_(shared) {
   for (const Node node : NodeSet::first(cluster_.size())) first_.push_back(number_of(node, cluster_.shared_hosts()[index(node)]));
 }
 
 std::uint32_t Transitions::number_of(Node node, const std::shared_ptr<const Cluster::Host>& host) {
-  const auto [known, fresh] = host_numbers_.try_emplace(bytes_of(node) + host->fingerprint(true), hosts_.size());
-  if (fresh) hosts_.push_back(host);
-  if (fresh) content_bytes_ += 2 * known->first.size();
-  return known->second;
+  return hosts_.number_of(bytes_of(node) + host->fingerprint(true), [&] { return host; });
 }
 
 std::uint32_t Transitions::number_of(const ClientRequest& request) {
-  const auto [known, fresh] = request_numbers_.try_emplace(bytes_of(request), requests_.size());
-  if (fresh) requests_.push_back(request);
-  return known->second;
+  return requests_.number_of(bytes_of(request), [&] { return request; });
 }
 
 const Cluster& Transitions::cluster(Hosts hosts) {
@@ -80,14 +79,13 @@ const Transitions::Outcome& Transitions::outcome(Hosts hosts, Move move) {
     key_.insert(key_.end(), hosts.begin(), hosts.end());
   else
     key_.push_back(hosts[move.node]);
-  const auto [number, fresh] = moves_.add(key_);
-  if (fresh) outcomes_.emplace_back(work_out(hosts, move)).number = number;
-  return outcomes_[number];
+  return outcomes_.get(key_, [&] { return work_out(hosts, move); });
 }
 
 Transitions::Outcome Transitions::work_out(Hosts hosts, Move move) {
   static_cast<void>(cluster(hosts));
   Outcome outcome;
+  outcome.number = shared_.outcomes_made++;
   Collector collector(*this, outcome, move.crash);
   const Node node = node_at(move.node);
   switch (move.what) {
@@ -112,11 +110,11 @@ Transitions::Outcome Transitions::work_out(Hosts hosts, Move move) {
 bool Transitions::is_spent(Hosts hosts, std::uint32_t message) {
   const Message& sent = messages_[message];
   const std::uint32_t receiver = hosts[index(sent.to)];
-  if (entry_.managed || !hosts_[receiver]->protocol) return false;
-  if (spent_.size() <= receiver) spent_.resize(hosts_.size());
-  if (spent_[receiver].size() <= message) spent_[receiver].resize(messages_.size());
+  if (entry_.managed || entry_.script != nullptr) return false;
+  if (spent_.size() <= receiver) spent_.resize(receiver + 1);
+  if (spent_[receiver].size() <= message) spent_[receiver].resize(message + 1);
   std::optional<bool>& spent = spent_[receiver][message];
-  if (!spent) spent = ignores_for_good(*hosts_[receiver]->protocol, {sent.from, sent.bytes});
+  if (!spent) spent = hosts_[receiver]->protocol && ignores_for_good(*hosts_[receiver]->protocol, {sent.from, sent.bytes});
   return *spent;
 }
 
@@ -124,22 +122,11 @@ bool Transitions::waits_for_ever(Hosts hosts, NodeSet nodes) {
   if (may_wait_for_one_node(entry_) || nodes.empty()) return false;
   key_.assign(hosts.begin(), hosts.end());
   key_.push_back(static_cast<std::uint32_t>(nodes.bits()));
-  const auto [number, fresh] = waits_.add(key_);
-  if (fresh) for_ever_.push_back(cluster(hosts).waits_for_ever(nodes));
-  return for_ever_[number];
+  return waits_for_ever_.get(key_, [&] { return cluster(hosts).waits_for_ever(nodes); });
 }
 
 bool Transitions::breaks_invariant(Hosts hosts) {
-  if (!invariants_) return false;
-  key_.assign(hosts.begin(), hosts.end());
-  const auto [number, fresh] = checked_.add(key_);
-  if (fresh) broken_.push_back(!cluster(hosts).broken(*invariants_, kNobody).empty());
-  return broken_[number];
-}
-
-std::size_t Transitions::bytes() const {
-  return content_bytes_ + checked_.bytes() + hosts_.size() * kHostBytes + outcomes_.size() * kOutcomeBytes + moves_.bytes() +
-         waits_.bytes();
+  return shared_.invariants && breaks_invariant_.get(hosts, [&] { return !cluster(hosts).broken(*shared_.invariants, kNobody).empty(); });
 }
 
 }  // namespace clio::store

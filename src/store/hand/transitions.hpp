@@ -1,23 +1,23 @@
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
 #include "src/store/hand/cluster.hpp"
-#include "src/store/hand/row_numbers.hpp"
+#include "src/store/hand/shared_cache.hpp"
+#include "src/store/hand/shared_numbers.hpp"
 
 namespace clio::store {
 
 /// Caches the results of a Cluster's steps for the state-space search in explore(). Each distinct host state and message gets a number, and
 /// the protocol's code runs only once for each pair of host state and input. This pays off because a search's millions of cluster states
-/// are combinations of only thousands of host states.
+/// are combinations of only thousands of host states. Each thread needs its own Transitions, and all of them use the same Shared.
 class Transitions {
  public:
   /// The state of a cluster. Entry i is the number that this class has assigned to the state of host i.
@@ -26,6 +26,7 @@ class Transitions {
     Node from{}, to{};
     std::string bytes;
     bool only_affects_timers = false;
+    std::uint32_t rank = 0;  ///< from 1, in the order in which the search first sent the messages; the search sets it
   };
   /// A step in compact form. `item` is the number of the message or client request that the step delivers, or of the node's timer.
   struct Move {
@@ -46,11 +47,27 @@ class Transitions {
     Value decided;  ///< the value that consensus has decided, if one of the changed nodes knows it
   };
 
-  /// `entry` and `options` must outlive this object.
-  Transitions(const Entry& entry, const Options& options);
+  struct Shared {
+    /// `protocol` must outlive this object.
+    Shared(const Entry& protocol, const Options& options);
+    [[nodiscard]] std::size_t bytes();
+
+    const Entry& entry;
+    const Cluster first;
+    const std::unique_ptr<Invariants> invariants;
+    SharedNumbers<std::shared_ptr<const Cluster::Host>> hosts;
+    SharedNumbers<Message> messages;
+    SharedNumbers<ClientRequest> requests;
+    SharedCache<Outcome> outcomes;
+    SharedCache<bool> waits_for_ever, breaks_invariant;
+    std::atomic<std::uint32_t> outcomes_made = 0;
+  };
+
+  /// `shared` must outlive this object.
+  explicit Transitions(Shared& shared);
 
   [[nodiscard]] const std::vector<std::uint32_t>& first() const { return first_; }
-  [[nodiscard]] bool runs(Hosts hosts, Node node) const { return hosts_[hosts[index(node)]]->protocol != nullptr; }
+  [[nodiscard]] bool runs(Hosts hosts, Node node) { return hosts_[hosts[index(node)]]->protocol != nullptr; }
   /// Returns the cluster that consists of these hosts. The reference is valid until the next call on this Transitions object.
   [[nodiscard]] const Cluster& cluster(Hosts hosts);
   /// Precondition: the move is possible.
@@ -63,8 +80,9 @@ class Transitions {
   [[nodiscard]] bool breaks_invariant(Hosts hosts);
 
   [[nodiscard]] std::uint32_t number_of(const ClientRequest& request);
-  [[nodiscard]] const Message& message(std::uint32_t number) const { return messages_[number]; }
-  [[nodiscard]] std::size_t bytes() const;
+  [[nodiscard]] Message& message(std::uint32_t number) { return messages_[number]; }
+  /// The memory use without that of Shared.
+  [[nodiscard]] std::size_t bytes() const { return outcomes_.bytes() + waits_for_ever_.bytes() + breaks_invariant_.bytes(); }
 
  private:
   class Collector;
@@ -72,21 +90,17 @@ class Transitions {
   [[nodiscard]] std::uint32_t number_of(Node node, const std::shared_ptr<const Cluster::Host>& host);
   [[nodiscard]] Outcome work_out(Hosts hosts, Move move);
 
-  const Entry& entry_;
-  Cluster cluster_;
+  Shared& shared_;
+  const Entry& entry_ = shared_.entry;
+  Cluster cluster_ = shared_.first;
   std::vector<std::uint32_t> first_, key_;
-  std::vector<std::shared_ptr<const Cluster::Host>> hosts_;
   /// The cached results of is_spent(), indexed by the number of the receiver's state and the number of the message.
   std::vector<std::vector<std::optional<bool>>> spent_;
-  std::deque<Message> messages_;
-  std::vector<ClientRequest> requests_;
-  std::unordered_map<std::string, std::uint32_t> host_numbers_, message_numbers_, request_numbers_;
-  RowNumbers moves_, waits_, checked_;
-  std::deque<Outcome> outcomes_;  ///< caches outcome(); entry i is the result for row i of moves_
-  std::vector<bool> for_ever_;    ///< caches waits_for_ever(); entry i is the result for row i of waits_
-  std::vector<bool> broken_;      ///< caches breaks_invariant(); entry i is the result for row i of checked_
-  std::unique_ptr<Invariants> invariants_;
-  std::size_t content_bytes_ = 0;  ///< of all host states and messages
+  SharedNumbers<std::shared_ptr<const Cluster::Host>>::View hosts_{shared_.hosts};
+  SharedNumbers<Message>::View messages_{shared_.messages};
+  SharedNumbers<ClientRequest>::View requests_{shared_.requests};
+  SharedCache<Outcome>::View outcomes_{shared_.outcomes};
+  SharedCache<bool>::View waits_for_ever_{shared_.waits_for_ever}, breaks_invariant_{shared_.breaks_invariant};
 };
 
 }  // namespace clio::store

@@ -164,7 +164,12 @@ void ScriptApi::push_disk(lua_State* state, const Durable& durable) {
   }
 }
 
-void ScriptApi::push_timer(lua_State* state, Timer timer) { tables_.read(state, timer_names_.at(timer)); }
+void ScriptApi::push_timer(lua_State* state, Timer timer) {
+  std::unique_lock lock(timers_.mutex);
+  const std::string& name = timers_.names.at(timer);
+  lock.unlock();  // a Lua error jumps over destructors
+  tables_.read(state, name);
+}
 
 // The arguments of the functions.
 
@@ -275,7 +280,10 @@ int ScriptApi::set_timer(lua_State* state) {
   const Timer timer{name_argument(state)};
   const Time delay = milliseconds_argument(state, 2, 1), jitter = lua_isnoneornil(state, 3) ? 0 : milliseconds_argument(state, 3, 0);
   spend(state, bytes_.size());
-  timer_names_.try_emplace(timer, bytes_);
+  {
+    const std::lock_guard lock(timers_.mutex);
+    timers_.names.try_emplace(timer, bytes_);
+  }
   call_->effects->set_timer(timer, delay, jitter);
   return 0;
 }

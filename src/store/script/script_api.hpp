@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <mutex>
 #include <string>
 
 #include "adapters/objects/lua_values.hpp"
@@ -23,12 +24,19 @@ struct HandlerCall {
   std::size_t bytes = 0;       ///< of the effects
 };
 
+/// The serialized names of a script's timers. The interpreters of several threads share them.
+struct TimerNames {
+  std::mutex mutex;
+  std::map<Timer, std::string> names;
+};
+
 /// The functions that a script calls, such as send() and reply(), and the tables that its handlers receive.
 /// Every function that takes a lua_State may raise a Lua error.
 class ScriptApi {
  public:
-  /// `tables` must outlive this object. If `has_positions`, applied() requires a position.
-  ScriptApi(lua::StateText& tables, bool has_positions) : tables_(tables), has_positions_(has_positions) {}
+  /// `tables` and `timers` must outlive this object. If `has_positions`, applied() requires a position.
+  ScriptApi(lua::StateText& tables, TimerNames& timers, bool has_positions)
+      : tables_(tables), timers_(timers), has_positions_(has_positions) {}
 
   /// Adds the functions to Lua's globals.
   void open(lua_State* state);
@@ -72,9 +80,9 @@ class ScriptApi {
   void read_context(lua_State* state);
 
   lua::StateText& tables_;
+  TimerNames& timers_;
   const bool has_positions_;
   HandlerCall* call_ = nullptr;
-  std::map<Timer, std::string> timer_names_;  ///< serialized
   // A Lua error jumps over destructors, so whatever owns memory is a member.
   std::string bytes_;
   Answer answer_;

@@ -76,7 +76,7 @@ class ScriptNode final : public ManagedProtocol {
       return effects.note({.what = Note::What::rejected, .node = received->from, .text = "not a valid message"});
     HandlerCall call{.self = self_, .nodes = nodes_, .effects = &effects, .has_lease = now < membership_.leased_until};
     try {
-      runner_->handle(state_, input, call);
+      runner_->of_this_thread().handle(state_, input, call);
     } catch (const UserObjectError& error) {
       throw UserObjectError(error.what() + ("; " + node_name(self_)) + " was " + activity(input));
     }
@@ -100,7 +100,7 @@ class ScriptNode final : public ManagedProtocol {
     return words;
   }
 
-  [[nodiscard]] std::string timer_name(Timer timer) const override { return runner_->name_of_timer(timer).to_json(); }
+  [[nodiscard]] std::string timer_name(Timer timer) const override { return runner_->of_this_thread().name_of_timer(timer).to_json(); }
 
   [[nodiscard]] std::string state() const override { return shown_state().to_json(); }
 
@@ -153,7 +153,8 @@ class ScriptNode final : public ManagedProtocol {
     if (const auto* request = std::get_if<ClientRequest>(&input))
       return "handling the request " + text_of(request->command) + " from c" + std::to_string(index(request->token.session));
     if (const auto* received = std::get_if<Received>(&input))
-      return "handling the message " + plain_words(abridged(runner_->value_of(received->bytes))) + " from " + node_name(received->from);
+      return "handling the message " + plain_words(abridged(runner_->of_this_thread().value_of(received->bytes))) + " from " +
+             node_name(received->from);
     if (const auto* fired = std::get_if<TimerFired>(&input)) return "handling the timer " + timer_name(fired->timer);
     if (const auto* changed = std::get_if<ViewChanged>(&input)) return "handling view " + std::to_string(changed->view.number);
     return std::get<Started>(input).life == 1 ? "starting" : "restarting";
@@ -166,21 +167,23 @@ class ScriptNode final : public ManagedProtocol {
   Membership membership_;
 };
 
+/// Several threads may use it at once for states that are kept as bytes.
 class ScriptInvariants final : public Invariants {
  public:
   explicit ScriptInvariants(std::shared_ptr<ScriptRunner> runner) : runner_(std::move(runner)) {}
 
   std::string broken(std::span<const Protocol* const> nodes, Node stepped) override try {
-    states_.clear();
-    for (const Protocol* node : nodes)
-      states_.push_back(node == nullptr ? nullptr : &static_cast<const ScriptNode*>(unwrapped(node))->script_state());
+    std::array<const ScriptState*, kNodesMax> states{};
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+      if (nodes[i] != nullptr) states.at(i) = &static_cast<const ScriptNode*>(unwrapped(nodes[i]))->script_state();
+    }
     // Most steps of a managed node are heartbeats, which the script does not see.
-    const ScriptState* const state = stepped == kNobody ? nullptr : states_[index(stepped)];
+    const ScriptState* const state = stepped == kNobody ? nullptr : states.at(index(stepped));
     if (state != nullptr && state->kept == ScriptState::Kept::in_interpreter) {
       const std::uint64_t checked = std::exchange(checked_steps_.at(index(stepped)), state->steps);
       if (checked == state->steps && checked > 1) return {};
     }
-    return runner_->broken(states_);
+    return runner_->of_this_thread().broken(std::span(states).first(nodes.size()));
   } catch (const UserObjectError& error) {
     throw UserObjectError(error.what() + std::string("; the invariant was being checked") +
                           (stepped == kNobody ? "" : " after a step of " + node_name(stepped)));
@@ -188,7 +191,6 @@ class ScriptInvariants final : public Invariants {
 
  private:
   std::shared_ptr<ScriptRunner> runner_;
-  std::vector<const ScriptState*> states_;
   std::array<std::uint64_t, kNodesMax> checked_steps_{};
 };
 

@@ -50,8 +50,12 @@ void ScriptRunner::guarded(const Function& function, Body body) {
   throw UserObjectError(script_.name + (function.line == 0 ? "" : ':' + std::to_string(function.line)) + ": " + message);
 }
 
-ScriptRunner::ScriptRunner(const Script& script, const std::string& mutant)
-    : script_(script), notes_snapshots_(std::ranges::any_of(sources_in(script.text), mentions_snapshots)), api_(tables_, notes_snapshots_) {
+ScriptRunner::ScriptRunner(const Script& script, const std::string& mutant, std::shared_ptr<TimerNames> timers)
+    : script_(script),
+      mutant_(mutant),
+      timers_(std::move(timers)),
+      notes_snapshots_(std::ranges::any_of(sources_in(script.text), mentions_snapshots)),
+      api_(tables_, *timers_, notes_snapshots_) {
   lua_State* const state = lua_.state();
   tables_.keep_floats();
   states_.keep_floats();
@@ -81,6 +85,13 @@ std::shared_ptr<ScriptRunner> ScriptRunner::shared(const Script& script, const s
   std::shared_ptr<ScriptRunner> runner = known.lock();
   if (!runner) known = runner = std::make_shared<ScriptRunner>(script, mutant);
   return runner;
+}
+
+ScriptRunner& ScriptRunner::of_this_thread() {
+  if (thread_ == std::this_thread::get_id()) return *this;
+  thread_local std::unique_ptr<ScriptRunner> own;
+  if (!own || own->timers_ != timers_) own = std::make_unique<ScriptRunner>(script_, mutant_, timers_);
+  return *own;
 }
 
 /// The script's globals are on top of the stack.

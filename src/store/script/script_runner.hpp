@@ -7,6 +7,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <thread>
 
 #include "adapters/objects/lua_interpreter.hpp"
 #include "adapters/objects/lua_variables.hpp"
@@ -33,11 +34,14 @@ struct ScriptState {
 class ScriptRunner {
  public:
   /// `script` must outlive the runner. `mutant` is empty for the correct protocol.
-  ScriptRunner(const Script& script, const std::string& mutant);
+  ScriptRunner(const Script& script, const std::string& mutant, std::shared_ptr<TimerNames> timers = std::make_shared<TimerNames>());
   ScriptRunner(const ScriptRunner&) = delete;
   ScriptRunner& operator=(const ScriptRunner&) = delete;
   /// Returns the runner that this thread already uses for the same arguments, or else a new one.
   [[nodiscard]] static std::shared_ptr<ScriptRunner> shared(const Script& script, const std::string& mutant);
+  /// Returns this runner on the thread that made it. Another thread gets a runner of its own, which can handle states that are kept as
+  /// bytes.
+  [[nodiscard]] ScriptRunner& of_this_thread();
 
   /// The script's table `protocol`.
   [[nodiscard]] const clio::Value& declaration() const { return declaration_; }
@@ -76,6 +80,9 @@ class ScriptRunner {
   void write_shown();
 
   const Script& script_;
+  const std::string mutant_;
+  const std::shared_ptr<TimerNames> timers_;
+  const std::thread::id thread_ = std::this_thread::get_id();
   const bool notes_snapshots_;
   lua::Interpreter lua_;
   lua::StateText tables_, states_;

@@ -160,7 +160,6 @@ class ExploreCommand final : public Command {
     colour_.add(command_);
     add_bounds();
     limits_.add(command_);
-    command_.remove_option(command_.get_option("--jobs"));
     command_.get_option("--timeout")->description("Stop the search after this time; the verdict is then unknown");
     command_.get_option("--memory")->description("Stop the search if it needs more memory than this");
     command_.footer(kExploreFooter);

@@ -5,6 +5,7 @@
 #include "src/apps/cli/explore/explored.hpp"
 
 #include <algorithm>
+#include <mutex>
 #include <stdexcept>
 
 #include "checker/check.hpp"
@@ -96,12 +97,15 @@ Explored explore_schedules(const ExploreRequest& request, const Limits& limits) 
   const auto start = std::chrono::steady_clock::now();
   Explored explored;
   const Header header = header_by_hand(request.config);
+  std::mutex reason_mutex;
   const auto acceptable = [&](const store::RunResult& run) {
     const std::vector<Verdict> verdicts = check(history_of(run, request.config, header), request.models, {.explain = false});
     if (first_with_answer(verdicts, Answer::violated) != nullptr) return false;
     const Verdict* open = first_with_answer(verdicts, Answer::unknown);
-    if (open != nullptr) explored.reason = std::string(open->model->id) + " could not be decided for one of the histories: " + open->reason;
-    return open == nullptr;
+    if (open == nullptr) return true;
+    const std::lock_guard lock(reason_mutex);
+    explored.reason = std::string(open->model->id) + " could not be decided for one of the histories: " + open->reason;
+    return false;
   };
 
   Budget budget(limits);
@@ -115,7 +119,7 @@ Explored explore_schedules(const ExploreRequest& request, const Limits& limits) 
   };
   store::Bounds bounds = request.bounds;
   bounds.ordering = ordering_needed_by(request.models);
-  explored.search = store::explore(request.config, bounds, acceptable, go_on);
+  explored.search = store::explore(request.config, bounds, acceptable, go_on, limits.jobs);
 
   if (!explored.reason.empty()) {  // the search has taken the unknown verdict for a violation
     explored.search.end = SearchEnd::stopped;
