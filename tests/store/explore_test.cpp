@@ -274,6 +274,20 @@ TEST(Explore, WithoutRealTimeSeesTheSameResponsesInFewerStates) {
   EXPECT_LT(states[Ordering::session], states[Ordering::real_time]);
 }
 
+TEST(Explore, HasTheSameResultForAnyNumberOfJobs) {
+  for (const Subject& subject :
+       {Subject{"quorum", "W,R"}, Subject{"quorum", "W,RR", "no-read-write-back"}, Subject{"primary-backup", "W,R"}}) {
+    const RunConfig config = config_of(subject);
+    const auto result = [&](unsigned jobs) {
+      const auto acceptable = [&](const RunResult& run) { return is_consistent(run, config); };
+      const Exploration found = explore(config, bounds_of(subject, 0, 1), acceptable, [](const Exploration&) { return true; }, jobs);
+      EXPECT_GT(found.states, 1000U) << subject.protocol;
+      return std::tuple(found.end, found.steps, found.states, found.transitions, found.histories, found.depth, found.succeeded);
+    };
+    EXPECT_TRUE(result(1) == result(5)) << subject.protocol;
+  }
+}
+
 TEST(Explore, TheLossOfAWriteIsShortest) {
   const Subject subject{"async-primary-backup", "WR"};
   Bounds bounds = bounds_of(subject, 1, 1);

@@ -58,6 +58,20 @@ TEST_P(ExampleScripts, KeepTheirGuaranteesAndGiveTheSameBytesForASeed) {
   }
 }
 
+// Each thread has its own interpreter, and may fire a timer that another has set.
+TEST_P(ExampleScripts, AreExploredAlikeByAnyNumberOfThreads) {
+  config_.workload.sessions = 2;
+  config_ = for_run_by_hand(config_);
+  const auto counts = [&](unsigned jobs) {
+    const auto yes = [](const auto&) { return true; };
+    const Exploration all = explore(config_, {.clients = accesses_of("WR,W"), .crashes = 0, .steps = 7}, yes, yes, jobs);
+    return std::array{all.states, all.transitions, all.histories};
+  };
+  const auto alone = counts(1);
+  EXPECT_GT(alone[0], 500U);
+  EXPECT_EQ(counts(4), alone);
+}
+
 // The search copies its nodes, and shares them between schedules. A replay does neither.
 TEST_P(ExampleScripts, HaveTwoBugsWhoseExploredHistoriesTheReplayRepeats) {
   ASSERT_EQ(config_.protocol->mutants.size(), 2U);

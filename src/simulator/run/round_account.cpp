@@ -99,7 +99,8 @@ class RoundWords {
 std::vector<RoundAccount> rounds_of(std::span<const Fault> schedule) {
   std::vector<RoundAccount> rounds;
   for (const Fault& fault : schedule) {
-    if (fault.kind == Fault::Kind::round && fault.side.size() > 1) rounds.push_back({.at = fault.at, .until = fault.until, .side = fault.side});
+    if (fault.kind == Fault::Kind::round && fault.side.size() > 1)
+      rounds.push_back({.at = fault.at, .until = fault.until, .side = fault.side});
   }
   return rounds;
 }
