@@ -264,7 +264,8 @@ class ProfileDraw {
 
   void draw_network() {
     // Old datagrams are duplicates that were held up. They crowd out other packets, so half of the profiles have none.
-    if (swarm_.allows("duplication") && swarm_.allows("hold")) faults_.old_duplicates = stream("old duplicates").chance(0.5) ? 1 : 0;
+    if (swarm_.allows("duplication") && swarm_.allows("hold") && !swarm_.is_of_store())
+      faults_.old_duplicates = stream("old duplicates").chance(0.5) ? 1 : 0;
     // From hardly any delay to the most with which the store still serves.
     if (auto random = having("delay", 0.5)) faults_.lag = random->across(1 + slowest_ / 125, slowest_ / 2);
     for (const FaultType& type : fault_table()) {
@@ -344,17 +345,17 @@ class ProfileDraw {
     // Without connections, a reset only loses the messages that wait.
     const auto allows = [&](std::string_view kind) { return swarm_.allows(kind == "reset" && swarm_.is_of_store() ? "loss" : kind); };
     const auto has = [&](const char* name) { return std::count(faults_.commands.begin(), faults_.commands.end(), name) > 0; };
-    const RoundBounds bounds{
-        .time_scale = scale_,
-        .round_trip_min = faults_.delay_min + faults_.delay_mean,
-        .sync_max = swarm_.slowest == 0 && swarm_.is_of_store() ? scale_ / (getenv("K_SYNC") ? atoi(getenv("K_SYNC")) : 12) : slowest_,
-        .allows = allows,
-        .changes_members = has(kMembersName),
-        .changes_versions = has(kVersionsName)};
+    const RoundBounds bounds{.time_scale = scale_,
+                             .round_trip_min = faults_.delay_min + faults_.delay_mean,
+                             .sync_max = swarm_.slowest == 0 && swarm_.is_of_store() ? scale_ / 12 : slowest_,  // as for servers
+                             .allows = allows,
+                             .changes_members = has(kMembersName),
+                             .changes_versions = has(kVersionsName)};
     Random random = stream("odds");
     RoundOdds& odds = faults_.rounds.emplace(draw_round_odds(bounds, random));
     draw_odds_of_changes(odds, bounds, stream("odds of changes"));
     if (has_single_operations()) draw_odds_of_operations(odds, bounds, stream("odds of operations"));
+    if (swarm_.is_of_store()) odds.rounds *= 4;  // such a run then costs about as much as one by the clock
     // A lost packet only stalls its connection, and rounds do that better.
     faults_.loss = faults_.reordering = 0;
     faults_.lag = allows("delay") ? odds.round_trip / 2 : 0;

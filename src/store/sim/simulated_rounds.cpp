@@ -60,9 +60,9 @@ void Simulation::announce_in_rounds(const Fault& fault, bool begins) {
   }
 }
 
+/// A script's sentences count like the log lines of a server.
 void Simulation::note_in_rounds(Node node, const Note& note) {
-  const bool claims = note.what == Note::What::explained && getenv("K_EXPLAIN") &&
-                      run::claims_lead(note.text + (note.text.starts_with("becomes the leader") ? " became leader" : ""));
+  const bool claims = note.what == Note::What::explained && run::claims_lead(note.text);
   if (note.what == Note::What::leads || claims) rounds_->leads(now_, node, /*is_logged=*/true);
 }
 
@@ -72,8 +72,7 @@ run::Arrival Simulation::arrival_of(const Event& event) const {
   const auto replica = [&](run::Endpoint one, run::Endpoint other) { return node_at(one < config_.nodes ? one : other); };
   return {.from = replica(message.from, message.to),
           .to = replica(message.to, message.from),
-          .bytes = getenv("K_HASH") ? std::hash<std::string>()(std::get<std::string>(message.content))
-                                    : std::get<std::string>(message.content).size(),
+          .bytes = std::get<std::string>(message.content).size(),
           .at = event.at};
 }
 

@@ -204,7 +204,7 @@ void Simulation::step(Node node, const Input& input) {
   Machine& machine = machines_[index(node)];
   effects_.clear();
   effects_.explanation = config_.explanation;
-  effects_.traces_explanations = config_.trace || (rounds_ && getenv("K_EXPLAIN"));
+  effects_.traces_explanations = config_.trace || rounds_.has_value();
   effects_.goals = &run_.goals;
   effects_.wall_clock = machine.clock(now_) + machine.jump;
   machine.protocol->step(machine.clock(now_), input, effects_);

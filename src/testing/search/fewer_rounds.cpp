@@ -50,7 +50,7 @@ class ShortRunSearch {
     if (budget_.is_used_up()) return false;
     budget_.announce(best_.trial.record.invoked.size(), best_.trial.record.schedule.size());
     Scenario scenario = best_.scenario;
-    scenario.start_seed = scenario.seed_of_start();
+    if (!subject_.traits().in_memory) scenario.start_seed = scenario.seed_of_start();
     scenario.fewer_rounds = {profile_seed_, rounds};
     scenario.faults.rounds->rounds = rounds;
     scenario.seed = seed;

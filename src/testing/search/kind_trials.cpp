@@ -20,8 +20,6 @@
 namespace clio::run {
 namespace {
 
-constexpr Fault::Kind kPartsOfRounds[] = {Fault::Kind::pause, Fault::Kind::hold, Fault::Kind::reset};
-
 bool only_holds_up(const std::string& kind) {
   using enum Fault::Kind;
   return std::ranges::any_of(std::array{partition, clog, pause, slow, hold, reset, round, stall, loss},
@@ -60,8 +58,7 @@ bool KindTrials::fails_with(const Kinds& kinds) {
   for (const std::string& kind : present_) {
     if (!lacks(kind)) continue;
     scenario = without_faults(std::move(scenario), kind);
-    if (kind == name_of(Fault::Kind::round))
-      std::erase_if(*scenario.schedule, [](const Fault& fault) { return std::ranges::count(kPartsOfRounds, fault.kind) > 0; });
+    if (kind == name_of(Fault::Kind::round)) scenario = without_parts_of_rounds(std::move(scenario));
   }
   const auto [known, is_new] = fails_.try_emplace(fingerprint_of(scenario), false);
   if (!is_new || options_.site.stopped()) return known->second;

@@ -28,6 +28,14 @@ std::vector<const Invoked*> planned_core(const Shrinker& shrinker) {
   return core;
 }
 
+Scenario with_pinned_calls(const Shrinker& shrinker) {
+  Scenario scenario = shrinker.best();
+  for (const Invoked& one : shrinker.record().invoked) {
+    if (one.place) (*scenario.plan)[*one.place] = pinned(one);
+  }
+  return scenario;
+}
+
 /// `whole` has the plan of the best scenario, but perhaps with other times.
 bool cut_from(Shrinker& shrinker, const Scenario& whole) {
   const std::optional<Time> failed_at = shrinker.finding().at;
@@ -192,11 +200,19 @@ bool single_messages(Shrinker& shrinker) {
   return true;
 }
 
-bool pin_and_cut(Shrinker& shrinker) {
-  Scenario scenario = shrinker.best();
-  for (const Invoked& one : shrinker.record().invoked) {
-    if (one.place) (*scenario.plan)[*one.place] = pinned(one);
+bool without_rounds(Shrinker& shrinker) {
+  const Scenario whole = with_pinned_calls(shrinker);
+  std::vector candidates{without_parts_of_rounds(whole)};
+  const std::vector<const Invoked*> core = planned_core(shrinker);
+  const Time failed_at = shrinker.finding().at.value_or(core.empty() ? whole.duration : core.back()->began);
+  for (const Node node : whole.cluster().targets()) {
+    if (std::optional<Scenario> outage = with_one_outage(whole, node, failed_at)) candidates.push_back(*std::move(outage));
   }
+  return try_each(shrinker, candidates);
+}
+
+bool pin_and_cut(Shrinker& shrinker) {
+  const Scenario scenario = with_pinned_calls(shrinker);
   return cut_from(shrinker, scenario) || shrinker.try_out(scenario);
 }
 

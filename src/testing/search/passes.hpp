@@ -12,6 +12,8 @@ bool explanation_alone(Shrinker& shrinker);
 /// Fixes each operation at its actual start time (see pinned()), so that later passes can remove operations without shifting the others.
 /// Also truncates the run after the failure, if the run then still fails.
 bool pin_and_cut(Shrinker& shrinker);
+/// Tries to replace the rounds by something plain: only their crashes, or a single outage of one node.
+bool without_rounds(Shrinker& shrinker);
 /// Truncates the run after the failure. If the failure appeared only at the end of the run, this pass also tries short prefixes of the run.
 bool cut(Shrinker& shrinker);
 /// Tries to keep only the operations of the counterexample, or these and a few related operations.

@@ -286,6 +286,29 @@ Scenario without_faults(Scenario scenario, std::string_view kind) {
   return scenario;
 }
 
+Scenario without_parts_of_rounds(Scenario scenario) {
+  std::erase_if(*scenario.schedule,
+                [](const Fault& fault) { return fault.kind == Fault::Kind::round || std::ranges::contains(kPartsOfRounds, fault.kind); });
+  return scenario;
+}
+
+std::optional<Scenario> with_one_outage(Scenario scenario, Node node, Time failed_at) {
+  std::vector<Fault>& schedule = *scenario.schedule;
+  Time back_at = 0;
+  for (const Fault& fault : schedule) {
+    const bool keeps_away = fault.kind != Fault::Kind::hold && std::ranges::contains(nodes_hit(fault, scenario.nodes), node);
+    if (keeps_away && fault.until <= failed_at) back_at = std::max(back_at, fault.until);
+  }
+  if (back_at == 0) return std::nullopt;
+  const auto crash = std::ranges::find(schedule, Fault::Kind::crash, &Fault::kind);
+  Fault outage{.kind = Fault::Kind::round, .side = NodeSet::first(scenario.nodes).without(node)};
+  if (crash != schedule.end()) outage = {.kind = Fault::Kind::crash, .nodes = {node}, .kill = crash->kill};
+  outage.at = back_at / 2;
+  outage.until = back_at;
+  schedule = {outage};
+  return scenario;
+}
+
 std::size_t fingerprint_of(const Scenario& scenario) {
   std::string bytes = text_of(scenario.faults);
   const auto add = [&bytes](const auto&... parts) { (bytes.append(reinterpret_cast<const char*>(&parts), sizeof parts), ...); };

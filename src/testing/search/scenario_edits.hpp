@@ -82,6 +82,14 @@ inline constexpr const char* kPowerFailure = "power failure";
 /// Removes all faults of this kind. If `kind` is "power failure", the crashes remain, but become plain process kills that lose no data.
 [[nodiscard]] Scenario without_faults(Scenario scenario, std::string_view kind);
 
+/// The faults that rounds inject to hold nodes and messages up, apart from the rounds themselves.
+inline constexpr Fault::Kind kPartsOfRounds[] = {Fault::Kind::pause, Fault::Kind::hold, Fault::Kind::reset};
+/// Removes the rounds and these faults.
+[[nodiscard]] Scenario without_parts_of_rounds(Scenario scenario);
+/// Replaces all faults by one long outage of the node, which ends when the node last came back before `failed_at`. The outage is a crash if
+/// the scenario has any. Returns `nullopt` if the node was never away.
+[[nodiscard]] std::optional<Scenario> with_one_outage(Scenario scenario, Node node, Time failed_at);
+
 /// Returns a hash of all parts of the scenario that the functions in this file can change.
 [[nodiscard]] std::size_t fingerprint_of(const Scenario& scenario);
 

@@ -17,6 +17,7 @@ class Shrinker {
 
   [[nodiscard]] const Subject& subject() const { return subject_; }
   [[nodiscard]] const Scenario& best() const { return best_; }
+  [[nodiscard]] const Trial& trial() const { return failing_; }
   [[nodiscard]] const RunRecord& record() const { return failing_.record; }
   /// Returns the finding in the run of best(). Its operations (`calls`) are sorted. If the finding has a time but names no operations,
   /// `calls` is set to the last operation that began by that time.
