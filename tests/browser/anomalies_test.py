@@ -31,6 +31,11 @@ class AnomaliesTest(ReportTest):
     def lanes(self) -> Any:
         return self.value("[...document.querySelectorAll('.anomaly-lanes > div')].map((lane) => [...lane.children].map((one) => one.textContent))")
 
+    def click_row(self, op: int) -> None:
+        """The table is redrawn after the timeline moves, so the row is found and clicked in one script."""
+        self.value(f"document.querySelector('.table [data-op=\"{op}\"] button').click()")
+        self.browser.painted()
+
     def tearDown(self) -> None:
         self.assertEqual(self.browser.messages(), [])
 
@@ -68,11 +73,41 @@ class AnomaliesTest(ReportTest):
 
     def test_a_search_counts_the_whole_history(self) -> None:
         self.show(stale_reads(80, 10), "-m", "linearizable")
-        for query in ("is:stale", "is:anomalous"):
+        for query in ("is:stale", "is:anomalous", "stale", "Anomalous read"):
             self.value(f"page.filter('{query}')")
             self.assertEqual([self.text(".counted"), self.value("page.element.dataset.shown")], ["8 found", "8"])
             self.browser.click("[data-choice=scope] [data-value=core]")
             self.assertEqual(self.text(".counted"), "8 found, 1 shown")
+
+    def test_a_click_on_a_result_explains_that_read_and_keeps_the_results(self) -> None:
+        self.show(stale_reads(80, 10))
+        self.browser.keys("stale", ".find input")
+        self.browser.until("document.querySelector('.counted').textContent === '8 found'")
+        self.click_row(89)
+        self.assertIn("(line 90)", self.text(".violation .explanation"))
+        self.browser.press_at(*self.place_of(149))
+        self.assertIn("(line 150)", self.text(".violation .explanation"))
+        self.assertEqual([self.text(".counted"), self.value("location.hash")], ["8 found", "#/h/1/model/linearizable/anomaly/5/op/149"])
+
+    def test_a_stale_read_names_the_write_that_it_missed(self) -> None:
+        self.show(stale_reads(4, 2))
+        self.value("page.filter('stale')")
+        self.click_row(11)
+        self.assertEqual(self.text(".details .cause"), "This read is stale: process 0 W(x)4 had replaced its value, and completed 30 units of time before the read began.")
+
+    def test_the_first_screen_has_the_explanation_every_node_and_labelled_operations(self) -> None:
+        history, trace = self.path("five.jsonl"), self.path("events.jsonl")
+        clio("record", "--protocol", "async-primary-backup", "--nodes", "5", "--reads", "any", "--faults", "crash,partition,loss=0.05",
+             "--ops", "800", "--seed", "4", "-o", history, "--trace", trace)
+        for options in ((), ("--trace", trace)):
+            self.open(self.report(*options, history))
+            labels = self.value("((labels) => ((timeline.context.fillText = (text) => labels.push(text)), timeline.paint(), labels))([])")
+            wanted = self.value("page.violation.focus.map((op) => `${page.history.label(op)} at ${page.history.nodeText(op)}`)")
+            self.assertGreater(len(wanted), 1)
+            self.assertLessEqual(set(wanted), set(labels))
+            self.assertLessEqual(self.value("timeline.content"), self.value("timeline.height"))
+            for selector in (".stage", ".violation .explanation"):
+                self.assertLessEqual(self.value(f"document.querySelector('{selector}').getBoundingClientRect().bottom"), self.height)
 
     def test_a_long_list_is_binned_and_each_bin_has_a_counterexample(self) -> None:
         self.show(stale_reads(25_001, 1), "-m", "linearizable", "--anomalies", self.path("rows.jsonl"))

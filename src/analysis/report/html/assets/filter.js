@@ -18,6 +18,8 @@ const FIELDS = {
     (word === "final" && history.final.has(op)),
 };
 
+const BARE_STATES = ["stale", "anomalous", "unknown", "failed", "final"]; // these also work without "is:"
+
 function same(text, word) {
   return text.toLowerCase() === word;
 }
@@ -31,7 +33,9 @@ function tests(query) {
     if (field && FIELDS[field])
       return (history, op) => FIELDS[field](history, op, text) || (text !== quotedText && FIELDS[field](history, op, quotedText));
     const plain = word.replace(/^"(.*)"$/s, "$1");
+    const isState = BARE_STATES.includes(plain);
     return (history, op) =>
+      (isState && FIELDS.is(history, op, plain)) ||
       `${history.processText(op)} ${history.label(op)} ${history.word(op)} ${history.nodeText(op)}`.toLowerCase().includes(plain);
   });
 }

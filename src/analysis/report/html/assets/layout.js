@@ -79,9 +79,10 @@ class Layout {
   /**
    * lanes: "process", "key" or "node"; axis: "time" or "order"; keep: a mark for each operation that is drawn, or null; events: other times
    * that the order scale should know; labelMax: the most pixels that it gives a label; instant: how much later bars end, so that they hold
-   * the trace's events of their last moment.
+   * the trace's events of their last moment; namesNodes: whether a label says which node served the operation.
    */
-  constructor(history, { lanes, axis, keep, events, labelMax = Infinity, instant = 0 }) {
+  constructor(history, { lanes, axis, keep, events, labelMax = Infinity, instant = 0, namesNodes = false }) {
+    this.namesNodes = namesNodes;
     this.instant = instant;
     this.labelMax = labelMax;
     this.history = history;
@@ -131,9 +132,13 @@ class Layout {
     for (let i = 0; i < this.length[bar]; i++) if (!this.keep || this.keep[this.first[bar] + i]) ops.push(this.first[bar] + i);
     return ops;
   }
+  opLabel(op) {
+    const node = this.namesNodes && this.single && this.history.nodeText(op);
+    return this.history.label(op) + (node ? ` at ${isolated(node)}` : "");
+  }
   label(bar) {
     const labels = this.shownOps(bar).map((op) => this.history.label(op));
-    return this.single ? labels[0] : `[${labels.join(" ")}]`;
+    return this.single ? this.opLabel(this.first[bar]) : `[${labels.join(" ")}]`;
   }
 
   times(bar) {

@@ -142,7 +142,7 @@ class HistoryPage {
     this.table = h("div", { class: "table", tabindex: 0, role: "region", "aria-label": "Operations as a table" });
     this.search = h("input", {
       type: "search",
-      placeholder: "find: key:x process:P1 value:3",
+      placeholder: "find: stale key:x process:P1",
       "aria-label": "Find operations",
       list: "suggestions",
       oninput: whenQuiet(() => this.filter(this.search.value), 120),
@@ -496,6 +496,7 @@ class HistoryPage {
       events: (focus ? trace.times(focus) : []).concat(marks),
       labelMax: this.named ? 180 : Infinity,
       instant: diagram ? trace.instant : 0,
+      namesNodes: Boolean(core) && !diagram && this.lanes !== "node",
     });
     this.timeline.annotate(annotations, Boolean(core));
     this.layout = layout;
@@ -523,7 +524,7 @@ class HistoryPage {
   /** Counts the matches in the whole history, of which the timeline shows `kept`. */
   foundText(kept) {
     const total = this.found.reduce((sum, one) => sum + one, 0),
-      isIncomplete = /\bis:anomalous\b/i.test(this.query) && !this.anomalies?.exact;
+      isIncomplete = /\banomalous\b/i.test(this.query) && !this.anomalies?.exact;
     return `${isIncomplete ? "≥ " : ""}${grouped(total)} found${kept < total ? `, ${grouped(kept)} shown` : ""}`;
   }
   /** Moves the diagram to a time. Without one it goes to the subject of a Maelstrom run, to what is chosen, or to the first operation. */
@@ -646,6 +647,7 @@ class HistoryPage {
   // What is chosen
 
   goOp(op, quietly) {
+    if (this.scope === "whole" && this.found?.[op] && this.history.anomalous.has(op)) this.explainResult(op);
     if (this.layout.bar(op) < 0) {
       if (this.found && !this.found[op]) this.search.value = this.query = "";
       if (this.scope === "core" && !this.subject.focus.includes(op)) this.scope = "whole";
@@ -660,6 +662,14 @@ class HistoryPage {
     this.describe(this.timeline.chosen);
     this.spoken.textContent = `${this.history.full(op)}, operation ${this.history.id[op]}, ${this.history.outcomeWord(op)}`;
     if (!quietly) this.address(`op/${this.history.id[op]}`);
+  }
+  /** Shows the card of an anomalous read that a search has found. The timeline keeps the results. */
+  explainResult(op) {
+    const { view } = this.timeline;
+    this.showModel(this.anomalies.model, this.anomalies.ops.indexOf(op));
+    this.setScope("whole");
+    this.timeline.setView(view);
+    this.reasons.firstChild.scrollIntoView({ block: "nearest" });
   }
   goMessage(message, quietly) {
     if (!this.trace || !this.trace.messages[message]) return;

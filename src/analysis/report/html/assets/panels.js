@@ -436,9 +436,26 @@ function operationDetails(page, op) {
     );
   return [
     h("h3", { class: "op" }, quoted(history.full(op)), h("span", { class: "sub" }, ` ${history.word(op)}, op ${history.id[op]}`)),
+    stale ? staleText(page, op) : null,
     h("dl", { class: "facts" }, rows),
     causes,
   ];
+}
+
+/** Names the newest write that a stale read certainly missed. Null if the read's source is not certain. */
+function staleText(page, read) {
+  const { history } = page,
+    source = history.source[read],
+    written = source === INITIAL ? -Infinity : history.end[source];
+  let newer = -1;
+  for (let op = 0; op < history.size; op++) {
+    const isUpdate = history.key[op] === history.key[read] && history.outcome[op] === "o" && !history.observes(op);
+    if (isUpdate && written < history.call[op] && history.end[op] < history.call[read] && !(history.end[op] < history.end[newer]))
+      newer = op;
+  }
+  if (newer < 0 || history.object !== "register") return null;
+  const ending = ` had replaced its value, and completed ${history.duration(history.call[read] - history.end[newer])} before the read began.`;
+  return h("p", { class: "cause" }, "This read is stale: ", opLink(page, newer, history.full(newer)), ending);
 }
 
 function messageLink(page, missed) {

@@ -9,6 +9,8 @@ const AXIS = 24,
   GUTTER_LEAST = 44,
   GUTTER_MOST = 150,
   FONT = 12,
+  LABELLED_ROW = 18,
+  NODE_ROW = 15,
   ANNOTATION_ROWS = 4;
 
 /**
@@ -170,12 +172,16 @@ class Timeline {
     this.gap = laneList.length > 16 ? 2 : 6;
     const free = this.height - AXIS - strip - laneList.length * this.gap - 14 - bow,
       parts = rows.length + (this.trace ? this.trace.nodes.length * 0.8 : 0);
-    this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), 8, 84) * this.tall;
+    // A counterexample with a trace asks its stage for enough height to label every bar and show every node.
+    const isCounterexample = this.explainsMessages(),
+      needed = isCounterexample ? this.height - free + rows.length * LABELLED_ROW + this.trace.nodes.length * NODE_ROW : 0;
+    this.canvas.parentElement.style.setProperty("--needed", `${needed}px`);
+    this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), isCounterexample ? LABELLED_ROW : 8, 84) * this.tall;
     if (this.diagram)
       this.rowHeight =
         clamp(Math.floor(free / Math.max(1, parts)), this.layout.keep ? 16 : 8, this.edges.length && this.layout.keep ? 56 : 26) *
         this.tall;
-    const [spaceLeast, spaceMost] = this.trace?.named || this.diagram ? [13, 180] : [26, 64];
+    const [spaceLeast, spaceMost] = this.trace?.named || this.diagram ? [13, 180] : [isCounterexample ? NODE_ROW : 26, 64];
     const room = free - this.rowHeight * rows.length,
       nodes = this.trace?.nodes.length ?? 0;
     this.nodeSpace = this.trace ? clamp(room / Math.max(1, nodes), spaceLeast, spaceMost) : 0;
@@ -432,9 +438,11 @@ class Timeline {
     c.fillStyle = this.colours.muted;
     c.font = this.small;
     c.textAlign = "center";
-    if (this.layout.history.timed)
-      for (const tick of ticks)
-        if (tick.text && tick.x > this.gutter + 12 && tick.x < this.width - 20) c.fillText(tick.text, tick.x, AXIS / 2);
+    // Several ticks have the same label if events are simultaneous, or closer together than the label's precision.
+    const labelled = ticks.filter(
+      (tick) => this.layout.history.timed && tick.text && tick.x > this.gutter + 12 && tick.x < this.width - 20,
+    );
+    labelled.forEach((tick, i) => tick.text !== labelled[i - 1]?.text && c.fillText(tick.text, tick.x, AXIS / 2));
     c.fillStyle = this.colours.line;
     c.fillRect(0, AXIS - 1, this.width, 1);
     c.fillStyle = this.colours.muted;
@@ -657,7 +665,8 @@ class Timeline {
       least = this.letter * (10 / FONT);
     if (room < 4.5 * least) return;
     const style = this.styleOf(op),
-      text = this.layout.history.label(op),
+      full = this.layout.opLabel(op),
+      text = full.length * least <= room ? full : this.layout.history.label(op),
       small = h < 14 || text.length * this.letter > room,
       letter = small ? least : this.letter;
     if (c.font !== this.fontSet || small !== this.smallSet) {
