@@ -131,7 +131,7 @@ void Replica::request(Time now, const ClientRequest& request, Effects& effects) 
     break;
   }
   if (holds(request.context)) return execute(request, effects);
-  explain(effects, self_, " delays the request until it has every write that the client has seen");
+  if (effects.explanation != nullptr) explain(effects, self_, " delays the request until it has applied ", missing_words(request.context).c_str(), ", on which the client's session depends");
   waiting_.push_back({request, now});
   keep_ticking(effects);
 }
@@ -197,7 +197,9 @@ void Replica::receive(Node from, const Writes& message, Effects& effects) {
     arrived_[index(from)].try_emplace(write.number, write);
   }
   apply_what_can_be(effects);
-  if (!arrived_[index(from)].empty()) explain(effects, self_, " delays a write until all the writes that it depends on have arrived");
+  for (const Write& write : message.writes) {
+    if (effects.explanation != nullptr && arrived_[index(from)].contains(write.number)) explain(effects, self_, " delays ", delay_words(write).c_str());
+  }
   for (const Node origin : all_.without(self_)) {
     const std::uint64_t upto = held_.clock[index(origin)];
     if (origin == from || upto != before[index(origin)]) effects.send(origin, wire::encode(Message(Held{upto})));

@@ -128,6 +128,10 @@ class Replica final : public Protocol {
   [[nodiscard]] bool holds(const Context& context) const;
   [[nodiscard]] bool bound() const { return !options_.last_writer_wins; }
   [[nodiscard]] Version version() const;
+  /// Names the last write of each origin that `needed` includes and this replica has not applied: "the 2nd write of n0".
+  [[nodiscard]] std::string missing_words(const Clock& needed) const;
+  /// Describes a delayed write: "k1 = 7 until it has applied the 2nd write of n0".
+  [[nodiscard]] std::string delay_words(const Write& write) const;
 
   const Node self_;
   const Options options_;

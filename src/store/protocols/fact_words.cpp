@@ -1,6 +1,8 @@
 // Nodes and messages in the lecture's words, for the playground and for the stories of runs by hand.
 #include "src/store/protocols/fact_words.hpp"
 
+#include <ranges>
+
 #include "src/store/core/wire.hpp"
 #include "src/store/manager/manager.hpp"
 #include "src/store/protocols/causal.hpp"
@@ -58,9 +60,13 @@ std::string gist_of(const primary_backup::Replicate& one) {
 }
 std::string gist_of(const primary_backup::Held& one) { return view_words(one.view) + ", " + writes_words(one.version); }
 
+std::string ordinal_words(std::uint64_t number) {
+  const std::uint64_t last = number / 10 % 10 == 1 ? 0 : number % 10;
+  return std::to_string(number) + (last == 1 ? "st" : last == 2 ? "nd" : last == 3 ? "rd" : "th");
+}
+std::string assignment_words(const causal::Write& write) { return "k" + std::to_string(write.key) + " = " + value_words(write.value); }
 std::string causal_write_words(const causal::Write& write) {
-  return "k" + std::to_string(write.key) + " = " + value_words(write.value) + ", timestamp " +
-         numbered_words(write.stamp.time, write.stamp.node);
+  return assignment_words(write) + ", timestamp " + numbered_words(write.stamp.time, write.stamp.node);
 }
 std::string gist_of(const causal::Writes& one) { return list_words(one.writes, causal_write_words); }
 std::string gist_of(const causal::Held& one) { return writes_words(one.upto); }
@@ -93,11 +99,11 @@ std::vector<Fact> paxos::Replica::facts() const {
     }
     return "idle";
   };
-  return {{"promised ProposalSN", per_key_words(acceptors_, [](const Acceptor& one) { return ballot_words(one.promised); })},
-          {"accepted ProposalSN", per_key_words(acceptors_, [](const Acceptor& one) { return ballot_words(one.accepted); })},
-          {"accepted value", per_key_words(acceptors_, [](const Acceptor& one) { return value_words(one.choice.value); })},
-          {"decided value", per_key_words(decided_, [](const Choice& one) { return value_words(one.value); })},
-          {"proposer", proposers_.empty() ? "idle" : per_key_words(proposers_, doing)}};
+  return {{"promised ProposalSN", per_instance_words(acceptors_, [](const Acceptor& one) { return ballot_words(one.promised); })},
+          {"accepted ProposalSN", per_instance_words(acceptors_, [](const Acceptor& one) { return ballot_words(one.accepted); })},
+          {"accepted value", per_instance_words(acceptors_, [](const Acceptor& one) { return value_words(one.choice.value); })},
+          {"decided value", per_instance_words(decided_, [](const Choice& one) { return value_words(one.value); })},
+          {"proposer", proposers_.empty() ? "idle" : per_instance_words(proposers_, doing)}};
 }
 
 std::string quorum::Replica::gist(std::string_view bytes) const { return gist_of_bytes<Message>(bytes); }
@@ -143,12 +149,26 @@ std::vector<Fact> read_only::Replica::facts() const {
 
 std::string causal::Replica::gist(std::string_view bytes) const { return gist_of_bytes<Message>(bytes); }
 
+std::string causal::Replica::missing_words(const Clock& needed) const {
+  std::string text;
+  for (const Node origin : all_) {
+    const std::uint64_t number = at(needed, index(origin));
+    if (number <= held_.clock[index(origin)]) continue;
+    text += (text.empty() ? "the " : " and the ") + ordinal_words(number) + " write of " + node_name(origin);
+  }
+  return text;
+}
+
+std::string causal::Replica::delay_words(const Write& write) const {
+  return assignment_words(write) + " until it has applied " + missing_words(write.before);
+}
+
 std::vector<Fact> causal::Replica::facts() const {
-  Version kept_back = 0;
-  for (const auto& of_one_node : arrived_) kept_back += of_one_node.size();
+  std::vector<Write> delayed;
+  for (const auto& of_one_node : arrived_) delayed.append_range(of_one_node | std::views::values);
   return {{"value", per_key_words(held_.values, [](const Register& one) { return value_words(one.value); })},
           {"applied", writes_words(version())},
-          {"delayed", writes_words(kept_back)}};
+          {"delays", list_words(delayed, [&](const Write& write) { return delay_words(write); })}};
 }
 
 std::vector<Fact> Manager::facts() const {

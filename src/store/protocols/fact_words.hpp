@@ -20,11 +20,16 @@ template <class Range, class Words>
   return text.empty() ? "none" : text;
 }
 
-/// Returns "k0: a, k1: b". If key 0 is the only key, its name is omitted.
+/// Returns "k0: a, k1: b".
 template <class T, class Words>
 [[nodiscard]] std::string per_key_words(const std::map<Key, T>& by_key, const Words& words) {
-  if (by_key.size() == 1 && by_key.begin()->first == 0) return words(by_key.begin()->second);
   return list_words(by_key, [&](const auto& one) { return "k" + std::to_string(one.first) + ": " + words(one.second); });
+}
+
+/// The same for consensus, which has one instance for each key. A run that decides only key 0 does not mention keys.
+template <class T, class Words>
+[[nodiscard]] std::string per_instance_words(const std::map<Key, T>& by_key, const Words& words) {
+  return by_key.size() == 1 && by_key.contains(0) ? words(by_key.begin()->second) : per_key_words(by_key, words);
 }
 
 }  // namespace clio::store

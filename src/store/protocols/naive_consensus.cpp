@@ -78,8 +78,8 @@ class NaiveReplica final : public ConsensusReplica {
     const std::string doing = list_words(works_, [&](const Work& work) {
       return (proposes(work.request) ? "offering " + value_words(work.request.command.value) : "reading") + ", has seen " + list_words(work.held, value);
     });
-    return {{"accepted value", acceptors_.contains(self_) ? per_key_words(held_, value) : "not an acceptor"},
-            {"decided value", per_key_words(decided_, value)},
+    return {{"accepted value", acceptors_.contains(self_) ? per_instance_words(held_, value) : "not an acceptor"},
+            {"decided value", per_instance_words(decided_, value)},
             {"proposer", works_.empty() ? "idle" : doing}};
   }
   std::string gist(std::string_view bytes) const override {

@@ -78,8 +78,9 @@ TEST(Explanation, AQuorumReadSaysThatItWritesBack) {
 TEST(Explanation, ACausalReplicaSaysWhatItWaitsForAndWhichWriteWins) {
   PageRun run{{{"protocol", "causal"}, {"reads", "any"}}, {"write c0 n0 1", "write c1 n1 2"}};
   expect_told(run, {"deliver writes n0 n1"}, "n1 keeps 2 in k0, because that value has a higher timestamp.");
-  expect_told(run, {"write c1 n1 3 k1", "read c1 n2 k1"}, "n2 delays the request until it has every write that the client has seen.");
-  expect_told(run, {"deliver writes n1 n2", "deliver writes n1 n2"}, "n2 delays a write until");
+  expect_told(run, {"write c1 n1 3 k1", "read c1 n2 k1"},
+              "n2 delays the request until it has applied the 1st write of n0 and the 2nd write of n1,");
+  expect_told(run, {"deliver writes n1 n2", "deliver writes n1 n2"}, "n2 delays k1 = 3 until it has applied the 1st write of n0.");
   expect_told(run, {"deliver writes n0 n2"}, "n2 stores 3 in k1. c1 reads 3.");
 }
 

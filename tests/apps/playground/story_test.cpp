@@ -117,7 +117,8 @@ TEST(StoreStory, SaysWhyAndWhenAValueIsChosen) {
 }
 
 TEST(StoreStory, ShowsTheWriteThatWaitsForItsCause) {
-  EXPECT_EQ(moment_with("causal_checked", "n2 delays a write")["nodes"][2]["facts"][2], json::array({"delayed", "1 write"}));
+  EXPECT_EQ(moment_with("causal_checked", "n2 delays k1 = 2")["nodes"][2]["facts"][2],
+            json::array({"delays", "k1 = 2 until it has applied the 1st write of n0"}));
 }
 
 TEST(StoreStory, SaysWhereItSkipsALongDuel) {
