@@ -57,6 +57,15 @@ Judgement with_regular(Judgement judgement) {
   return judgement;
 }
 
+/// A history alone often cannot distinguish a lost write from a stale read, but the cause can.
+Judgement with_lost_writes(Judgement judgement) {
+  for (Verdict& verdict : judgement.verdicts) {
+    std::optional<Counterexample>& found = verdict.counterexample;
+    if (found && found->cause_code == CauseCode::failover) found->anomaly = Anomaly::lost_write;
+  }
+  return judgement;
+}
+
 std::string problem(const InputError& error) {
   OrderedJson json = OrderedJson::object();
   if (error.line != 0) json["line"] = error.line;
@@ -197,14 +206,14 @@ std::string playground_answer(std::string_view name, std::string_view bytes) try
   return problem({.line = 0, .message = failure.what()});
 }
 
-std::string playground_page(const History& history, std::string_view trace) {
+std::string playground_page(const History& history, std::string_view trace, std::string_view shown_trace) {
   Question asked = question();
   if (history.size() > kShortRunMax) asked.options.limits.search_time = asked.options.limits.explain_time = std::chrono::milliseconds(20);
   asked.replica_events = [&](const Judgement& judged) { return replica_events_in(trace, judged.history()); };
-  const Judgement judgement = with_regular(judge({}, history, asked));
+  const Judgement judgement = with_lost_writes(with_regular(judge({}, history, asked)));
   if (!judgement.judged()) throw std::runtime_error("internal error: " + judgement.internal_error);
   PageExtras extras{.limits = asked.options.limits};
-  Result<Trace, InputError> read = read_trace(trace, history, moments_of_violations(judgement), {.events = kRunEventsMax});
+  Result<Trace, InputError> read = read_trace(shown_trace, history, moments_of_violations(judgement), {.events = kRunEventsMax});
   if (read)
     extras.trace = std::move(read).value();
   else

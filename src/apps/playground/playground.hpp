@@ -30,6 +30,7 @@ namespace clio {
 
 /// Like playground_answer(), but checks a run of the store with its trace (docs/formats/trace.md), and returns only the field `page`. A
 /// long history gets a shorter time limit, to keep the page responsive after each step. Throws std::runtime_error on an internal error.
-[[nodiscard]] std::string playground_page(const History& history, std::string_view trace);
+/// The causes come from `trace`. The page draws `shown_trace`, which has the same events in other words.
+[[nodiscard]] std::string playground_page(const History& history, std::string_view trace, std::string_view shown_trace);
 
 }  // namespace clio

@@ -158,7 +158,7 @@ std::string scene_json(const Scene& scene, const ScenarioFile& scenario) {
   json["history"] = std::move(native).str();
   std::string text = json_line(json);
   text.pop_back();
-  return text + ",\"page\":" + playground_page(history, trace_in_words(scene.run, scenario.config)) + "}";
+  return text + ",\"page\":" + playground_page(history, run::json_lines(scene.run.trace), trace_in_words(scene.run, scenario.config)) + "}";
 }
 
 }  // namespace clio

@@ -1,6 +1,7 @@
 // Tested by tests/apps/playground/store_test.cpp and compare.mjs.
 #include "src/apps/playground/store.hpp"
 
+#include <algorithm>
 #include <exception>
 #include <memory>
 
@@ -66,8 +67,23 @@ void look_at_nodes(const store::Cluster& cluster, Scene& scene) {
   }
 }
 
+/// A step-by-step run begins with an active view, which its trace omits. Without that view, a later one is not recognised as a failover.
+void trace_first_view(const store::View& first, std::vector<run::TraceEvent>& trace) {
+  using enum run::TraceEvent::What;
+  const auto is_new_view = [&](const run::TraceEvent& event) {
+    return event.what == noted && event.note.what == view && first.members.contains(event.node);
+  };
+  if (std::ranges::none_of(trace, is_new_view)) return;  // some scripts do not trace views
+  for (const auto what : {leads, view}) {
+    store::Note note;
+    note.what = what, note.version = first.number, note.node = first.primary;
+    trace.insert(trace.begin(), {.what = noted, .node = first.primary, .note = note});
+  }
+}
+
 Scene scene_by_hand(const store::RunConfig& config, const std::vector<store::Step>& steps, std::size_t position) {
   store::HandRun run(config);
+  const store::View first_view = config.protocol->managed ? run.cluster().view() : store::View();
   ExerciseGoals goals;
   Scene scene;
   scene.position = position;
@@ -87,6 +103,7 @@ Scene scene_by_hand(const store::RunConfig& config, const std::vector<store::Ste
         {.from = message.from, .to = message.to, .number = message.number, .name = message.name, .gist = message.gist});
   offer_steps(run, scene);
   scene.run = run.result();
+  trace_first_view(first_view, scene.run.trace);
   scene.stuck = run.stuck();
   scene.reached = goals.reached();
   if (!scene.stuck.empty()) scene.reached.emplace_back("stuck");
