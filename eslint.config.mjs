@@ -15,7 +15,7 @@ export default [
   require("@eslint/js").configs.recommended,
   {
     files: ["src/**/*.js"],
-    languageOptions: { sourceType: "script", globals: { ...globals.browser, ...shared, ClioModule: "readonly" } },
+    languageOptions: { sourceType: "script", globals: { ...globals.browser, ...shared, ClioModule: "readonly", LuaEditor: "readonly" } },
     rules: { "no-unused-vars": ["error", { vars: "local" }], "no-redeclare": ["error", { builtinGlobals: false }] },
   },
   { files: ["**/*.mjs"], languageOptions: { globals: globals.nodeBuiltin } },

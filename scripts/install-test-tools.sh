@@ -15,15 +15,8 @@ cd "$(dirname "$0")/.."
 
 # tests/applications gets only a link, because some tests read every document below tests.
 install_applications() {
-  local folder=build-tools/applications
-  if ! cmp -s tests/applications/package-lock.json "$folder/installed"; then
-    scripts/install-dependencies.sh --node
-    mkdir -p "$folder"
-    cp tests/applications/package{,-lock}.json "$folder"
-    (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund >&2)
-    cp "$folder/package-lock.json" "$folder/installed"
-  fi
-  ln -sfT "../../$folder/node_modules" tests/applications/node_modules
+  npm_install applications tests/applications
+  ln -sfT ../../build-tools/applications/node_modules tests/applications/node_modules
 }
 
 install_javascript() {

@@ -2,6 +2,7 @@
 # Builds the playground: build/clio.html, a single file that checks histories in a browser, offline. Installs missing dependencies.
 # CLIO_PLAYGROUND_OPTIMISED=0 takes a third of the time, but produces a large, slow page that is meant for tests.
 # It uses the Emscripten on the PATH if that has version 4 or later. Otherwise it installs conda-forge's, which needs micromamba.
+# The editor for Lua, CodeMirror, comes from the npm registry.
 # usage: scripts/playground.sh [--syntax]    --syntax only checks that Clio's sources compile
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -45,9 +46,13 @@ if [[ $* == --syntax ]]; then
   exit
 fi
 
+npm_install editor src/apps/playground/editor
+NODE_PATH=build-tools/editor/node_modules build-tools/editor/node_modules/.bin/esbuild src/apps/playground/editor/lua_editor.mjs \
+  --bundle --minify --global-name=LuaEditor --log-level=warning --outfile=build-tools/editor/lua_editor.js
+
 options=()
 [[ ${CLIO_PLAYGROUND_OPTIMISED:-1} != 0 ]] || options=(-DCMAKE_BUILD_TYPE=Quick -DCMAKE_{C,CXX}_FLAGS_QUICK="-O0 -DNDEBUG" -DCMAKE_EXE_LINKER_FLAGS_QUICK=-O1)
 emcmake cmake --preset playground "${options[@]}" >/dev/null
 cmake --build --preset playground --target clio_module
 mkdir -p build
-python3 src/apps/playground/page/assemble.py build-playground/bin/clio_module.js build/clio.html
+python3 src/apps/playground/page/assemble.py build-playground/bin/clio_module.js build-tools/editor/lua_editor.js build/clio.html

@@ -28,3 +28,14 @@ conda_install() {
   rm -rf "$folder.download"
   echo "$*" >"$folder/installed"
 }
+
+# npm_install NAME FOLDER: installs the packages of FOLDER/package-lock.json into build-tools/NAME, unless they are there already.
+npm_install() {
+  local folder=build-tools/$1
+  ! cmp -s "$2/package-lock.json" "$folder/installed" || return 0
+  scripts/install-dependencies.sh --node
+  mkdir -p "$folder"
+  cp "$2"/package{,-lock}.json "$folder"
+  (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund >&2)
+  cp "$folder/package-lock.json" "$folder/installed"
+}

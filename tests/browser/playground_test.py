@@ -48,7 +48,9 @@ OTHER_SOLUTIONS = {
 # Each reaches the verdicts of its exercise, but breaks one of the other rules.
 WRONG_ANSWERS = [
     (1, "C1: W(x)1       W(x)2\nC2:       R(x)2       R(x)2"),
+    (1, "# initial: 9\nC1: W(x)1       W(x)2\nC2:       R(x)9       R(x)2"),
     (2, "C1: W(x)1 W(x)2\nC2:             R(x)1 R(x)9"),
+    (2, "# initial: 9\nC1: W(x)1 W(x)2\nC2:             R(x)1 R(x)9"),
     (3, "C1: W(x)1 W(x)2\nC2:             R(x)2 R(x)2"),
     (3, "C1: W(x)1 W(x)2\nC2:       R(x)1       R(x)2"),
     (6, "C1: W(x)1 W(x)2\nC2:             R(x)2"),
@@ -531,7 +533,7 @@ class LinksTest(PlaygroundTest):
             self.assertEqual(file.read(), text)
 
     def test_a_broken_link_says_so_and_shows_no_history(self):
-        for address in ("#/lecture/nothing", "#/exercise/17", "#/exercise/0", "#/exercise/11/%", "#/scenario/nothing", "#/text/%", "#/%00/script", "#nothing"):
+        for address in ("#/lecture/nothing", "#/exercise/17", "#/exercise/0", "#/exercise/11/%", "#/scenario/nothing", "#/scenario/async_failover/abc", "#/text/%", "#/%00/script", "#nothing"):
             self.open(address)
             self.assertIn(f"This link is brokenThe playground has nothing at {address}.", self.text(".card"))
             self.assertEqual([self.text(".page"), self.written(), self.browser.messages()], [None, "", []])

@@ -9,8 +9,10 @@ import re
 import subprocess
 
 import playground_test as playground
+from webdriver import ELEMENT
 
 TAB, ENTER, END, HOME, LEFT, RIGHT, DOWN = "\ue004", "\ue007", "\ue010", "\ue011", "\ue012", "\ue014", "\ue015"
+CONTROL, ESCAPE = playground.KEYS["control"], playground.KEYS["escape"]
 SCENARIOS = os.path.join(playground.LECTURE, "scenarios")
 PAXOS = "#/store/paxos,nodes=3,clients=2"
 SOLUTIONS = {
@@ -75,6 +77,17 @@ class StoreTest(playground.PlaygroundTest):
     def address(self, ending):
         self.browser.until(f"location.hash.endsWith({json.dumps(ending)})")
         return self.value("location.hash")
+
+    def undo(self):
+        self.browser.press_together(CONTROL, "z")
+        self.answered()
+
+    def saved(self, name):
+        """Clicks "Save as scenario", and returns the file's content."""
+        if os.path.exists(self.path(name)):
+            os.remove(self.path(name))
+        with open(self.downloaded("[data-control=save]", name), encoding="utf-8") as file:
+            return json.load(file)
 
     def run_to_the_pause(self):
         self.browser.run("document.querySelector('.bar select').value = 10")
@@ -242,6 +255,71 @@ class StoreRunsTest(StoreTest):
         self.assertEqual([self.value("document.images.length"), self.browser.messages()], [0, []])
 
 
+class StoreStepsTest(StoreTest):
+    STEPS = ["propose c0 n0 1", "drop prepare n0 n2", *SOLUTIONS[16][1:]]
+
+    def open_a_saved_run(self):
+        self.open(link(PAXOS, self.STEPS))
+        self.saved("paxos.json")
+        self.open()
+        self.drop(self.path("paxos.json"))
+
+    def test_next_step_follows_the_steps_of_a_saved_scenario_and_then_adds_one(self):
+        self.open_a_saved_run()
+        self.click("[data-control=next]")
+        self.assertEqual(self.position(), "step 1 of 11")
+        self.press("n", "n", LEFT, LEFT, "n")
+        self.assertEqual([self.position(), self.steps()], ["step 2 of 11", self.STEPS])
+        self.press(END)
+        self.assert_equal_to_the_program(self.path("paxos.json"))
+        self.press("n")
+        self.assertEqual([self.position(), self.steps()[:11]], ["step 12 of 12", self.STEPS])
+
+    def test_a_key_a_button_and_going_back_each_undo_a_branch(self):
+        def go_back():
+            self.browser.call("POST", "/back")
+            self.browser.until("document.querySelector('.bar .position').textContent.endsWith(' of 11')")
+
+        self.open_a_saved_run()
+        self.press(RIGHT)
+        for undo in (lambda: (self.undo(), self.undo()), lambda: self.click("[data-control=undo]"), go_back):
+            self.assertTrue(self.value("play.store.undoing.hidden"))
+            self.take("crash n1", "crash n2")
+            self.assertEqual(self.position(), "step 3 of 3")
+            undo()
+            self.assertEqual([self.position(), self.steps()], ["step 1 of 11", self.STEPS])
+
+    def test_starting_again_saves_no_old_steps_and_can_be_undone(self):
+        self.open_a_saved_run()
+        self.click("[data-control=again]")
+        self.assertEqual(self.saved("paxos.json")["steps"], [])
+        self.undo()
+        self.assertEqual(self.saved("paxos.json")["steps"], self.STEPS)
+
+    def test_solved_exercises_stay_ticked_after_a_reload(self):
+        ticked = "[...document.querySelectorAll('nav a.done')].map((one) => one.hash)"
+        self.open("#/exercise/1")
+        self.assertEqual(self.value(ticked), [])
+        self.write(playground.SOLUTIONS[0])
+        self.open(link("#/exercise/12", SOLUTIONS[12]))
+        self.open()
+        self.assertEqual(self.value(ticked), ["#/exercise/1", "#/exercise/12"])
+
+
+class StorePhoneTest(StoreTest):
+    def test_a_step_does_not_scroll_the_page(self):
+        self.browser.command("Emulation.setDeviceMetricsOverride", width=390, height=800, deviceScaleFactor=1, mobile=True)
+        for start, steps in (("#/exercise/11", SOLUTIONS[11]), (PAXOS, SOLUTIONS[16][:4])):
+            self.open(start)
+            for step in steps:
+                self.value("document.querySelector(arguments[0]).scrollIntoView({ block: 'center' })", f"[data-take='{step}']")
+                self.browser.painted()
+                before = self.value("scrollY")
+                self.take(step)
+                self.browser.painted()
+                self.assertAlmostEqual(self.value("scrollY"), before, delta=40, msg=step)
+
+
 class StoreWordsTest(StoreTest):
     def labels(self):
         return self.value("play.store.page.timeline.tags.map((tag) => tag.text)")
@@ -251,6 +329,35 @@ class StoreWordsTest(StoreTest):
         self.assertIn("n2 must adopt 1 instead of its own 2", self.text(".sentence"))
         self.assertEqual(self.value("[0, 1].map((op) => play.store.page.history.full(op))"), ["c0 propose 1: no response", "c1 propose 2: no response"])
         self.assertNotRegex(self.text(".store") + " ".join(self.labels()), r"process \d|client \d|C\(k0\)|cas k0|never arrived")
+
+    def test_the_causal_store_says_which_write_waits_and_for_which(self):
+        self.open(link("#/store/causal,nodes=3,clients=3", ["write c0 n0 1", "deliver writes n0 n1", "read c1 n1", "write c1 n1 2 k1", "deliver writes n1 n2"]))
+        self.assertIn("n2 delays k1 = 2 until it has applied the 1st write of n0.", self.text(".sentence"))
+        self.assertIn("k1 = 2 until it has applied the 1st write of n0", self.text("[data-node=n2] .changed"))
+        self.assertIn("valuek0: 1", self.text("[data-node=n0]"))
+
+    def test_a_lost_write_is_called_one_and_a_stale_read_is_not(self):
+        self.open(link("#/exercise/11", SOLUTIONS[11]))
+        self.assertIn("linearizable is violated: lost write", self.text(".violation h3"))
+        self.assertIn("a failover lost the write of 1: n1 took over from n0 without it.", self.text(".violation .cause"))
+        self.open(link("#/store/primary-backup.lua,nodes=3,clients=2,mutant=early-ack",
+                       ["write c0 n0 1", "crash n0", "wait", "deliver state n1 n2", "deliver ack n2 n1", "read c1 n1"]))
+        self.assertRegex(self.text(".violation"), "is violated: lost write.*Cause: a failover lost")
+        self.open("#/scenario/async_failover")
+        self.press(END)
+        self.assertRegex(self.text(".violation"), "is violated: lost write.*Cause: a failover lost")
+        self.open(link("#/store/async-primary-backup,nodes=3,clients=2,reads=any", ["write c0 n0 1", "read c1 n1"]))
+        self.assertIn("linearizable is violated: stale read", self.text(".violation h3"))
+
+    def test_the_time_axis_repeats_no_label(self):
+        self.open(link(PAXOS, SOLUTIONS[16]))
+        labels = self.value("""(({ timeline }) => {
+            const labels = [];
+            timeline.context.fillText = (text) => labels.push(text);
+            timeline.paintAxis(timeline.ticks());
+            return labels; })(play.store.page)""")
+        self.assertGreater(len(labels), 3)
+        self.assertEqual(labels, list(dict.fromkeys(labels)))
 
     def test_the_manager_has_one_name_and_a_lost_message_names_its_receiver(self):
         self.open(link("#/exercise/11", SOLUTIONS[11]))
@@ -290,13 +397,89 @@ function on_request(node, request)
 end
 """
 
+    def paste_script(self, text):
+        """Pastes over the script, and does not wait until it runs."""
+        self.value("play.store.script.view.focus()")
+        self.browser.press_together(CONTROL, "a")
+        self.browser.run("""const clipboardData = new DataTransfer();
+            clipboardData.setData('text/plain', arguments[0]);
+            clioPlayground.store.script.root.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));""", text)
+
     def run_script(self, text):
-        self.browser.run("document.querySelector('.script textarea').select()")
-        self.browser.command("Input.insertText", text=text)
-        self.click("[data-control=apply]")
+        self.paste_script(text)
+        self.answered()
 
     def script(self):
-        return self.value("document.querySelector('.script textarea').value")
+        return self.value("play.store.script.view.state.doc.toString()")
+
+    def in_editor(self, expression):
+        return self.value(f"((root) => {expression})(play.store.script.root)")
+
+    def test_the_editor_has_line_numbers_colours_tab_undo_and_80_columns(self):
+        self.open("#/store/chain.lua")
+        text = self.SCRIPT + "-- " + "x" * 77
+        self.run_script(text)
+        self.assertEqual(self.in_editor("[...root.querySelectorAll('.cm-lineNumbers .cm-gutterElement')].slice(1).map((one) => one.textContent)"), list("123456"))
+        self.assertEqual(self.in_editor("new Set([...root.querySelectorAll('.cm-line span')].map((one) => getComputedStyle(one).color)).size"), 3)
+        self.assertEqual(self.in_editor("(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)(root.querySelector('.cm-scroller'))"), 0)
+        self.take("write c0 n0 1")
+        self.value("play.store.script.select(6)")
+        self.press(END, "n", "r", "?", TAB)
+        self.assertEqual([self.script(), self.position()], [text.replace("-- ", "  -- ") + "nr?", "step 1 of 1"])
+        self.undo()
+        self.assertEqual([self.script(), self.position()], [text + "nr?", "step 1 of 1"])
+        self.press(ESCAPE, TAB)
+        self.assertEqual([self.value("document.activeElement.dataset.control"), self.browser.messages()], ["download", []])
+
+    def test_starting_again_and_saving_use_the_script_on_the_screen(self):
+        self.open(link("#/store/chain.lua,nodes=3,clients=2", ["write c0 n0 1"]))
+        self.paste_script(self.SCRIPT)
+        self.click("[data-control=again]")
+        self.assertEqual([self.text(".card .description"), self.position()], ["One node has the data.", "step 0 of 0"])
+        self.paste_script(self.SCRIPT + "-- changed")
+        self.assertEqual("\n".join(self.saved("chain.json")["script"]), self.SCRIPT + "-- changed")
+
+    def test_choosing_another_protocol_asks_before_it_discards_an_edit(self):
+        self.open("#/store/chain.lua")
+        self.paste_script(self.SCRIPT)
+        self.click("[data-key=nodes] [value='4']")
+        for choice, protocol in (("dismiss", "chain.lua"), ("accept", "causal.lua")):
+            self.assertEqual(self.script(), self.SCRIPT)
+            self.browser.call("POST", f"/element/{self.browser.find('[data-key=protocol] [value^=causal][value$=lua]')[ELEMENT]}/click")
+            self.assertIn("chain.lua", self.browser.call("GET", "/alert/text"))
+            self.browser.call("POST", f"/alert/{choice}")
+            self.answered()
+            self.assertEqual(self.value("document.querySelector('[data-key=protocol]').value"), protocol)
+        self.assertNotEqual(self.script(), self.SCRIPT)
+
+    def test_a_fix_is_tried_on_the_run_that_broke(self):
+        self.open("#/store/chain.lua")
+        self.run_script(self.SCRIPT.replace("node.stored = request.value", "node.other = request.value"))
+        self.take("write c0 n0 1", "read c1 n0")
+        self.assertEqual(self.verdicts()["linearizable"], "violated")
+        self.run_script(self.SCRIPT)
+        self.assertEqual([self.position(), self.verdicts()["linearizable"]], ["step 2 of 2", "satisfied"])
+
+    def test_steps_that_do_not_fit_survive_a_syntax_error_and_a_reload_until_they_fit_again(self):
+        steps = ["read c1 n2", "write c0 n0 1", "deliver forward n0 n1", "deliver forward n1 n2", "read c1 n2"]
+        self.open(link("#/store/chain.lua,nodes=3,clients=2", steps))
+        example = self.script()
+        self.run_script("function (")
+        self.assertIn("This cannot be run.", self.text(".alarm"))
+        self.run_script(self.SCRIPT)
+        self.browser.until("location.hash.includes('One%20node')")
+        self.open(self.value("location.hash"))
+        self.assertEqual([self.position(), self.saved("chain.json")["steps"]], ["step 2 of 2", steps[:2]])
+        self.assertIn('This script cannot take step 3 of 5. The step is "deliver forward n0 n1", but no "forward" message', self.text(".alarm"))
+        self.run_script(example)
+        self.assertEqual([self.position(), self.steps(), self.text(".alarm")], ["step 5 of 5", steps, None])
+
+    def test_undoing_a_branch_keeps_a_later_edit(self):
+        self.open(link("#/store/chain.lua,nodes=3,clients=2", ["write c0 n0 1", "read c1 n2"]) + "/1")
+        self.take("crash n1")
+        self.run_script(self.SCRIPT)
+        self.click("[data-control=undo]")
+        self.assertEqual([self.steps(), self.script()], [["write c0 n0 1", "read c1 n2"], self.SCRIPT])
 
     def test_an_example_shows_states_messages_and_verdicts(self):
         self.open("#/store")
@@ -358,7 +541,7 @@ end
         self.take("write c0 n0 1")
         self.assertEqual([self.text(".alarm"), self.position()], [None, "step 1 of 1"])
 
-    def test_a_failing_handler_names_the_line_the_node_and_the_input_and_its_step_is_taken_back(self):
+    def test_a_failing_handler_names_the_line_the_node_and_the_input_and_another_step_can_be_taken(self):
         self.open("#/store/chain.lua")
         for statement, message in (("node.log.last = 1", "attempt to index a nil value"), ("while true do end", "is there an infinite loop?"),
                                    ("local function again() again() end again()", "stack overflow")):
@@ -368,6 +551,7 @@ end
                 self.assertRegex(self.text(".alarm"), f"(?s)chain.lua:3: .*{re.escape(message)}.*n0.*write")
                 self.take("read c0 n0")
                 self.assertEqual([self.text(".alarm"), self.steps()], [None, ["read c0 n0"]])
+                self.click("[data-control=again]")
 
 
 class StoreScenariosTest(StoreTest):

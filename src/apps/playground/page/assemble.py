@@ -1,6 +1,7 @@
-"""Puts the playground's page together, one HTML file: python3 assemble.py MODULE.js OUT.html
+"""Puts the playground's page together, one HTML file: python3 assemble.py MODULE.js EDITOR.js OUT.html
 
 MODULE.js defines ClioModule, and MODULE.wasm beside it is the checker. Both go into the page packed with gzip; the page runs them in a worker. The report's style and scripts come first, then the playground's.
+EDITOR.js is the bundle of ../editor. The page includes the licences of its packages, which are in node_modules beside it.
 The policy names the hashes of the one style and the one script, so nothing else on the page can run."""
 
 import base64
@@ -72,6 +73,12 @@ def example_scripts() -> dict[str, str]:
     return {os.path.basename(path): text_of(path) for path in sorted(glob.glob(os.path.join(glob.escape(SOURCE), "recipes", "lua-*", "*.lua")))}
 
 
+def licences(folder: str) -> dict[str, str]:
+    """The licence of each npm package in the editor's bundle."""
+    packages = json.loads(text_of(folder, "package-lock.json"))["packages"]
+    return {path.removeprefix("node_modules/"): text_of(folder, path, "LICENSE") for path, package in packages.items() if path and not package.get("dev")}
+
+
 def program() -> str:
     version = captured(r"project\(clio VERSION (\S+)", SOURCE, "CMakeLists.txt")
     commit = subprocess.run(["git", "-C", SOURCE, "rev-parse", "--short=12", "HEAD"], capture_output=True, text=True)
@@ -91,13 +98,13 @@ def packed(name: str, path: str) -> str:
         return f'<script type="text/plain" id="{name}">' + base64.b64encode(gzip.compress(file.read(), mtime=0)).decode() + "</script>\n"
 
 
-def main(module: str, out: str) -> None:
+def main(module: str, editor: str, out: str) -> None:
     style = text_of(REPORT, "style.css") + text_of(PAGE, "style.css") + text_of(PAGE, "store.css")
-    script = "(() => {\n\"use strict\";\n" + "".join(report_scripts() + [text_of(PAGE, name + ".js") for name in SCRIPTS]) + "})();\n"
+    script = "(() => {\n\"use strict\";\n" + text_of(editor) + "".join(report_scripts() + [text_of(PAGE, name + ".js") for name in SCRIPTS]) + "})();\n"
     policy = f"default-src 'none'; script-src {hash_of(script)} 'wasm-unsafe-eval'; worker-src blob:; style-src {hash_of(style)}; img-src data:; base-uri 'none'; form-action 'none'"
     page = text_of(PAGE, "page.html")
     for mark, text in {"policy": f'<meta http-equiv="Content-Security-Policy" content="{policy}">', "style": f"<style>{style}</style>",
-                       "data": data("program", program()) + data("lecture", lecture()) + data("scripts", example_scripts()) + packed("module", module) + packed("checker", os.path.splitext(module)[0] + ".wasm"), "script": f"<script>{script}</script>"}.items():
+                       "data": data("program", program()) + data("lecture", lecture()) + data("scripts", example_scripts()) + data("licences", licences(os.path.dirname(editor))) + packed("module", module) + packed("checker", os.path.splitext(module)[0] + ".wasm"), "script": f"<script>{script}</script>"}.items():
         before, behind = page.split(f"<!-- {mark} -->")
         page = before + text + behind
     with open(out, "w", encoding="utf-8") as file:
@@ -105,6 +112,6 @@ def main(module: str, out: str) -> None:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 3:
+    if len(sys.argv) != 4:
         sys.exit(__doc__.splitlines()[0])
     main(*sys.argv[1:])

@@ -8,6 +8,7 @@ function returns(history, op) {
 /** The aspects of an operation that can change. `all` lists the operations that are compared. */
 const ASPECTS = {
   request: (history, op) => [history.processText(op), history.kind[op], history.keyText(op), history.final.has(op),
+    history.initial ? history.valueText(history.initialOf(history.key[op])) : "null",
     history.kind[op] === "C" && history.valueText(history.expected[op]), !returns(history, op) && history.valueText(history.value[op])],
   result: (history, op) => (returns(history, op) ? history.valueText(history.value[op]) : history.outcome[op] === "n"),
   outcome: (history, op) => history.outcome[op].replace("n", "o"),

@@ -4,12 +4,14 @@ const PROGRAM = JSON.parse(document.getElementById("program").textContent);
 const LECTURE = JSON.parse(document.getElementById("lecture").textContent);  // { kind, name, topic, title, about, model }, the lecture's histories with their `text` and its scenarios with their `source`
 const READ_MOST = 200 << 20;  // bytes of a file
 const PATIENCE = 1000;        // milliseconds that a check may take while a newer text waits
+const SOLVED_KEY = "clio-solved-exercises";  // in localStorage
 const NEW_TEXT = "C1: W(x)1\nC2:       R(x)1";
 
 /** What is open: a text to start from, and what is told of it. `answer` is the checker's of that text. */
 function opened({ kind, name, text }) {
   if (kind === "exercise" && EXERCISES[name - 1]?.text) return { kind, name, link: `#/exercise/${name}`, exercise: EXERCISES[name - 1], model: modelOf(EXERCISES[name - 1]), ...EXERCISES[name - 1] };
-  if (kind === "text" || (kind === "scenario" && text)) return { kind: "text", name, link: "#/text", topic: "", title: "A history from a link", about: "Change it and see what happens.", text };
+  const isOldLink = kind === "scenario" && text?.includes(":");  // earlier releases put a changed history after the scenario's name
+  if (kind === "text" || isOldLink) return { kind: "text", name, link: "#/text", topic: "", title: "A history from a link", about: "Change it and see what happens.", text };
   const found = LECTURE.find((one) => one.kind === kind && one.name === name && one.text);
   if (found) return { ...found, link: linkTo(found) };
   const about = `The playground has nothing at ${location.hash.slice(0, 80)}. Choose a history or an exercise below, or click "New".`;
@@ -30,7 +32,6 @@ class Playground {
     this.checker = new Checker();
     this.past = [];  // { start, text } as they came; what is ahead of `at` was undone
     this.at = -1;
-    this.solved = new Set();
     this.store = new Store(this);
     this.build();
     replace(document.getElementById("app"), this.element);
@@ -39,6 +40,7 @@ class Playground {
     this.say = whenQuiet(() => (this.spoken.textContent = this.summary()), 900);
     this.shared = whenQuiet(() => (this.sharing.textContent = this.store.sharing.textContent = "Copy link"), 1500);
     this.listen();
+    this.tick();
     this.open();
   }
 
@@ -93,9 +95,11 @@ class Playground {
     attend(() => (this.store.active ? this.store : this).page);
     addEventListener("keydown", (event) => {
       const key = event.key.toLowerCase();
-      if (!(event.ctrlKey || event.metaKey) || !"zy".includes(key) || event.target.matches("input, .script textarea")) return;
+      if (!(event.ctrlKey || event.metaKey) || !"zy".includes(key) || event.target.matches("input, .code")) return;
       event.preventDefault();
-      (this.store.active ? this.store : this).go(event.shiftKey || key === "y" ? 1 : -1);
+      const by = event.shiftKey || key === "y" ? 1 : -1;
+      if (!this.store.active) this.go(by);
+      else by < 0 ? this.store.undo() : this.store.go(by);
     });
     const files = (event) => event.dataTransfer.types.includes("Files");
     const over = (event, is) => {
@@ -257,13 +261,22 @@ class Playground {
   showGoals(start, goals) {
     const solved = goals.every((goal) => goal.reached), next = Number(start.name) + 1;
     this.goals.hidden = false;
-    if (solved) this.solved.add(start.name);
+    if (solved) this.tick(`#/exercise/${Number(start.name)}`);
     replace(this.goals,
       h("ul", {}, goals.map(({ said, reached }) => h("li", { class: reached ? "reached" : "open" }, h("span", { "aria-hidden": "true" }, reached ? "✓ " : "○ "), said, h("span", { class: "spoken" }, reached ? ": yes" : ": not yet")))),
       solved ? h("p", { class: "solved" }, h("strong", {}, "Solved. "), EXERCISES[next - 1] ? h("a", { href: `#/exercise/${next}` }, `Next: ${EXERCISES[next - 1].title}`) : "That was the last exercise.") : null,
       solved && start.lesson ? h("p", {}, start.lesson, start.command ? [" ", h("code", {}, start.command), " tries every possible sequence of steps for a small run."] : null) : null);
     this.goals.dataset.solved = String(solved);
-    for (const link of this.library.querySelectorAll("a[href^='#/exercise/']")) link.classList.toggle("done", this.solved.has(link.getAttribute("href").split("/")[2]));
+  }
+  /** Ticks the exercises with these links, and those that were solved in earlier visits. */
+  tick(...links) {
+    try {
+      links = [...new Set([...links, ...(localStorage.getItem(SOLVED_KEY)?.split(" ") ?? [])])];
+      if (links.length) localStorage.setItem(SOLVED_KEY, links.join(" "));
+    } catch {
+      // The browser forbids storage, so the ticks last only until the page is reloaded.
+    }
+    for (const link of this.library.querySelectorAll("a")) if (links.includes(link.getAttribute("href"))) link.classList.add("done");
   }
   /** What is said to who cannot see the page change. */
   summary() {

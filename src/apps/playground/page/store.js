@@ -3,8 +3,9 @@
 
 const RUN_STEPS_MAX = 60;  // that "let it run" takes before it pauses
 const STEP_MS = 900;       // between two steps at normal speed
+const TYPING_MS = 600;     // after the last edit of a script, until the script runs
 const STORE_HELP = [
-  ["← →", "step back, step forward"], ["Home End", "go to the beginning or the end"], ["n", "take the next step without adding a fault"], ["r", "let it run, or pause"],
+  ["← →", "step back, step forward"], ["Home End", "go to the beginning or the end"], ["n", "take the recorded step, or else the next one without a fault"], ["Ctrl+Z", "step back, and restore the steps that a step replaced"], ["r", "let it run, or pause"],
   ["c", "go to the clients"], ["0 1 2", "go to the node with that number"], ["g", "go to the manager"], ["m", "go to the messages"], ["↑ ↓", "go to the previous or next message or step"],
   ["Enter", "press the button, or deliver the selected message"], ["x d", "drop or duplicate the message"], ["h Esc", "enter or leave the history, which has its own shortcuts"], ["?", "show this list"],
 ];
@@ -61,6 +62,7 @@ class Store {
     this.drawn = null;  // the run that `answer` is about
     this.sentences = [];
     this.note = whenQuiet(() => this.writeAddress(), 150);
+    this.typed = whenQuiet(() => this.active && !this.current && this.want(this.run), TYPING_MS);
     this.build();
     addEventListener("keydown", (event) => this.active && this.key(event));
   }
@@ -71,7 +73,7 @@ class Store {
     this.parts = h("div", { class: "parts", role: "navigation", "aria-label": "Parts of the playground" }, this.tabs);
 
     this.settings = h("div", { class: "settings", role: "group", "aria-label": "Settings" });
-    this.script = new ScriptEditor((script) => this.visit(runByHand(freeStart({ ...this.run.start.settings, script }))));
+    this.script = new ScriptEditor((script) => this.edit(script));
     this.sharing = control("share", "Copy link", "The address of this page contains the steps", () => this.playground.share(this));
     this.story = h("ol", { class: "story", "aria-label": "Steps so far", onclick: ({ target }) => target.dataset.position && this.goTo(Number(target.dataset.position)) });
     this.side = h("div", { class: "store-side", hidden: true }, this.settings, this.script.element, this.story,
@@ -80,7 +82,9 @@ class Store {
     this.again = control("again", "Start again", "Discard all steps", () => this.restart());
     this.back = control("back", "‹", "Step back (←)", () => this.go(-1));
     this.forward = control("forward", "›", "Step forward (→)", () => this.go(1));
-    this.next = control("next", "Next step", "Take the next step without adding a fault (n)", () => this.take(this.answer.next));
+    this.next = control("next", "Next step", "Take the recorded step, or else the next one without a fault (n)", () => this.advance());
+    this.undoing = control("undo", "Restore old steps", "Return to the run that this one replaced", () => this.visit(this.run.replaced));
+    this.undoing.hidden = true;
     this.player = control("run", "▶ Let it run", "Let it run, or pause (r)", () => this.toggle());
     this.speed = h("select", { "aria-label": "Speed" }, [1, 3, 10].map((times) => h("option", { value: times }, `${times}×`)));
     this.slider = h("input", { type: "range", min: 0, max: 0, value: 0, "aria-label": "Step", oninput: () => this.goTo(Number(this.slider.value)) });
@@ -94,7 +98,7 @@ class Store {
     this.dialog = h("dialog", { class: "help", "aria-label": "Keyboard shortcuts of the store" }, h("form", { method: "dialog" }, h("h2", {}, "Keys"),
       h("dl", {}, STORE_HELP.map(([keys, does]) => h("div", {}, h("dt", {}, keys.split(" ").map((key) => h("kbd", {}, key))), h("dd", {}, does)))), h("button", { type: "submit" }, "close")));
     this.element = h("main", { class: "seeing store", "aria-label": "The store", tabindex: -1 },
-      h("div", { class: "bar", role: "group", "aria-label": "Time" }, this.player, this.speed, this.next, h("span", { class: "group" }, this.back, this.forward), this.slider, this.counter, this.again, control("help", "?", "Keys (?)", () => this.dialog.showModal())),
+      h("div", { class: "bar", role: "group", "aria-label": "Time" }, this.player, this.speed, this.next, h("span", { class: "group" }, this.back, this.forward), this.slider, this.counter, this.again, this.undoing, control("help", "?", "Keys (?)", () => this.dialog.showModal())),
       this.sentence, this.scene.element, this.alarms, this.nothing, this.seen, this.dialog);
   }
 
@@ -121,13 +125,34 @@ class Store {
   }
   showSettings({ start, steps }, protocol) {
     const setting = this.settings.contains(document.activeElement) && document.activeElement.dataset.key;
-    replace(this.settings, steps && !start.exercise ? settingsForm(start.settings, protocol, (settings) => this.visit(runByHand(freeStart(settings)))) : null);
+    replace(this.settings, steps && !start.exercise ? settingsForm(start.settings, protocol, (name, value) => this.change(name, value)) : null);
     if (setting) this.settings.querySelector(`[data-key="${setting}"]`)?.focus();
   }
-  /** Opens a run as a new entry of the browser's history, so that going back returns to the present one. */
-  visit(run) {
+  change(name, value) {
+    const { settings } = this.run.start, isEdited = scriptOf(settings) !== EXAMPLE_SCRIPTS[settings.protocol];
+    if (name === "protocol" && isEdited && !confirm(`Discard your version of ${settings.protocol}?`)) return this.showSettings(this.run, this.answer?.protocol ?? {});
+    this.visit(this.replacing(runByHand(freeStart(withSetting(settings, name, value)))));
+  }
+  /** The run takes the script at once, so that no action uses the old one. Only asking the checker waits for a pause in the typing. */
+  edit(script) {
+    this.pause();
+    this.run = withScript(this.run, script);
+    this.element.setAttribute("aria-busy", "true");
+    this.note();
+    this.typed();
+  }
+  /** Returns `run` with what is needed to undo it, if the present run has steps. */
+  replacing(run) {
+    return this.run.steps && allSteps(this.run).length ? { ...run, replaced: this.run, fork: run.position } : run;
+  }
+  /** Gives a run a new entry in the browser's history, so that going back returns to the present one. */
+  pushAddress(run) {
     (this.active ? this : this.playground).writeAddress();
     history.pushState(null, "", addressOfRun(run) || "#/store");
+    this.hash = location.hash;
+  }
+  visit(run) {
+    this.pushAddress(run);
     this.open(run);
   }
   /** Null if the file is no scenario; else a promise of { run } or { problem }. The checker reads the whole file, so that it finds every mistake. */
@@ -166,10 +191,9 @@ class Store {
     this.tabs[1].href = this.hash = location.hash;
   }
   async save() {
-    if (!this.drawn) return;
-    const { start, steps } = this.drawn, name = `${start.exercise ? "exercise_" : ""}${start.name.replace(/\.lua$/, "")}.json`;
+    const { start, steps } = this.run, name = `${start.exercise ? "exercise_" : ""}${start.name.replace(/\.lua$/, "")}.json`;
     if (start.source) return download(name, start.source);
-    const whole = runByHand(start, steps), answer = await this.playground.checker.askStore(questionOfRun(whole));
+    const [whole, answer] = await askFitting(this.playground.checker, runByHand(start, steps));
     if (answer?.problem) this.complain(answer.problem);
     else if (answer) download(name, scenarioOfRun(whole, answer));
   }
@@ -184,11 +208,22 @@ class Store {
     this.pause();
     if (step && this.current) this.append(step);
   }
-  /** A step in the middle cuts off the rest, unless it is the one that was taken there before. After a new step, a file's name and description no longer apply. */
+  /** Follows the recorded steps, and after the last one takes the default step. */
+  advance() {
+    if (this.run.position < this.length) this.go(1);
+    else this.take(this.answer.next);
+  }
+  /** A step in the middle begins a branch, unless it is the recorded one. A branch replaces the later steps, and can be undone. */
   append(step) {
-    const { start, steps, position } = this.run;
+    const { start, steps, position, replaced, fork } = this.run;
     if (steps[position] === step) return this.want({ ...this.run, position: position + 1 });
-    this.want(runByHand(start.source ? freeStart(start.settings) : start, [...steps.slice(0, position), step]));
+    const run = runByHand(withoutFile(start), [...steps.slice(0, position), step]), branches = position < allSteps(this.run).length;
+    if (branches) this.pushAddress(run);
+    this.want(branches ? this.replacing(run) : { ...run, replaced, fork });
+  }
+  undo() {
+    if (this.run.replaced && this.run.position <= this.run.fork) this.visit(this.run.replaced);
+    else this.go(-1);
   }
   get length() {
     return this.run.steps?.length ?? (this.drawn?.start === this.run.start ? this.answer.length : 0);
@@ -203,7 +238,7 @@ class Store {
   }
   restart() {
     if (!this.run.steps) this.goTo(0);
-    else if (this.run.steps.length) this.visit(runByHand(this.run.start));
+    else if (allSteps(this.run).length) this.visit(this.replacing(runByHand(withoutFile(this.run.start))));
   }
 
   /** Plays the steps that lie ahead. At the end of a run by hand, it takes those that happen if nobody interferes. */
@@ -245,16 +280,19 @@ class Store {
     if (this.asking) return;
     this.asking = true;
     this.playground.busy(1);
-    let asked, answer;
+    let asked, fitted, answer;
     do {
       asked = this.run;
-      answer = await this.playground.checker.askStore(questionOfRun(asked));
+      [fitted, answer] = await askFitting(this.playground.checker, asked);
     } while (this.active && (!answer || asked !== this.run));
     this.asking = false;
     this.playground.busy(-1);
     if (!this.active) return;
+    this.run = fitted;
     if (answer.problem) this.complain(answer.problem);
     else this.show(answer);
+    this.undoing.hidden = !this.run.replaced;
+    this.note();
   }
   /** A step that fails is taken back. A run that fails as a whole leaves nothing to show. */
   complain({ message }) {
@@ -287,18 +325,19 @@ class Store {
     replace(this.sentence, h("span", {}, h("strong", {}, what), why));
     const alarms = [["broken", "✗ An invariant broke "], ["stuck", "∞ Stuck: "]].filter(([name]) => answer[name]);
     const fresh = h("div", {}, alarms.map(([name, said]) => h("p", { class: `alarm ${name}` }, h("strong", {}, said), quoted(shown(inWordsOfScene(answer[name], answer))))));
+    const { unfit } = this.run;
+    if (unfit) fresh.append(h("p", { class: "alarm unfit" }, h("strong", {}, `This script cannot take step ${answer.length + 1} of ${allSteps(this.run).length}. `), errorMessage(unfit.message), " ", this.script.linkToError(unfit.message)));
     if (fresh.textContent !== this.alarms.textContent) replace(this.alarms, [...fresh.children]);  // or a screen reader repeats them
     this.showControls();
     this.showStory();
     this.showHistory();
     if (start.exercise) this.playground.showGoals(start, Object.entries(start.goal).map(([name, said]) => ({ said, reached: answer.reached.includes(name) })));
-    this.note();
     if (this.playing) this.proceed(1);
   }
   showControls() {
     const { position, length, next, byHand } = this.answer;
     // These keep the focus when they have nothing to do, which disabled buttons would not.
-    for (const [button, possible] of [[this.back, position > 0], [this.forward, position < length], [this.next, next], [this.again, length > 0]]) button.setAttribute("aria-disabled", String(!possible));
+    for (const [button, possible] of [[this.back, position > 0], [this.forward, position < length], [this.next, next || position < length], [this.again, length > 0 || this.run.unfit]]) button.setAttribute("aria-disabled", String(!possible));
     this.next.hidden = !byHand;
     this.player.textContent = this.playing ? "❚❚ Pause" : position < length || !byHand ? "▶ Play" : "▶ Let it run";
     this.slider.max = length;
@@ -334,12 +373,12 @@ class Store {
 
   key(event) {
     const { target, key } = event, { scene } = this;
-    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || this.dialog.open || !this.drawn || target.matches("select, textarea, input:not([type=range])")) return;
+    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || this.dialog.open || !this.drawn || target.matches("select, textarea, .code, input:not([type=range])")) return;
     if (this.page?.element.contains(target)) return key === "Escape" && !this.page.dialog.open ? this.element.focus() : undefined;
     const inStory = this.story.contains(target) ? { ArrowUp: () => this.go(-1), ArrowDown: () => this.go(1) } : {};
     const act = /^\d$/.test(key) ? () => scene.focus(scene.nodes.children[key]) : {
       ...inStory, ArrowLeft: () => this.go(-1), ArrowRight: () => this.go(1), Home: () => this.goTo(0), End: () => this.goTo(Infinity),
-      n: () => (this.run.steps ? this.take(this.answer.next) : this.go(1)), r: () => this.toggle(), "?": () => this.dialog.showModal(),
+      n: () => this.advance(), r: () => this.toggle(), "?": () => this.dialog.showModal(),
       c: () => scene.focus(scene.clients), g: () => scene.focus(scene.nodes.querySelector(".manager")), m: () => scene.focus(scene.messages), h: () => this.page?.canvas.focus(),
     }[key];
     if (!act) return;

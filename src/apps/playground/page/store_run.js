@@ -7,7 +7,10 @@
 // One more part, as in /12, is the position. Without it, steps are all taken and a story is at its beginning.
 //
 // A run is { start, steps, position }. `start` is what the page tells of it, with `settings` for a run by hand. `source` is the text of a
-// story or of an unchanged scenario file. A story's `steps` are null.
+// story or of an unchanged scenario file. A story's `steps` are null. A run may also have:
+//
+//     unfit      { steps, message }: the steps after `steps` that its script cannot take, and why
+//     replaced   the run whose steps it has discarded; Ctrl+Z restores that run once the position is at most `fork`
 
 const SCENARIO_BYTES_MAX = 1 << 20;
 
@@ -27,6 +30,15 @@ function settingsIn(part) {
 
 function runByHand(start, steps = [], position = steps.length) {
   return { start, steps, position: Math.min(position, steps.length) };
+}
+
+function allSteps({ steps, unfit }) {
+  return [...steps, ...(unfit?.steps ?? [])];
+}
+
+/** The start for other steps. A file's name, description and text apply only to the steps in the file. */
+function withoutFile(start) {
+  return start.source ? freeStart(start.settings) : start;
 }
 
 function freeStart(settings) {
@@ -53,7 +65,8 @@ function runInAddress(hash) {
 }
 
 /** Empty for a story from a file, which no address can hold. */
-function addressOfRun({ start, steps, position }) {
+function addressOfRun(run) {
+  const { start, position } = run, steps = run.steps && allSteps(run);
   if (!steps) return start.link && position ? `${start.link}/${position}` : start.link;
   return [start.link, ...(steps.length ? [encoded(steps.join("\n"))] : []), ...(position < steps.length ? [position] : [])].join("/");
 }

@@ -61,8 +61,8 @@ function withSetting(settings, name, value) {
   return changed;
 }
 
-/** A menu for each setting. Those that a link or a file has and the page does not offer are listed below. `catalogue` and `mutants` come from the checker. */
-function settingsForm({ script, ...settings }, { catalogue = [...STORE_PROTOCOLS.keys()], mutants = [] }, changed) {
+/** A menu for each setting. Those that a link or a file has and the page does not offer are listed below. `catalogue` and `mutants` come from the checker. A choice calls changed(name, value). */
+function settingsForm(settings, { catalogue = [...STORE_PROTOCOLS.keys()], mutants = [] }, changed) {
   const protocols = [...catalogue, ...Object.keys(EXAMPLE_SCRIPTS)].map((protocol) => [protocol, storeIntroduction({ protocol }).title]);
   const variants = { name: "mutant", label: "Deliberate bug", usual: "", options: [["", "none"], ...mutants.map(([name]) => [name, name])] };
   const choices = [
@@ -71,12 +71,12 @@ function settingsForm({ script, ...settings }, { catalogue = [...STORE_PROTOCOLS
     ...(STORE_PROTOCOLS.get(settings.protocol)?.choices(settings) ?? []),
     { name: "nodes", label: "Nodes", usual: 3, options: numberOptions(2, 5) },
     { name: "clients", label: "Clients", options: numberOptions(1, 4) }];
-  const others = Object.entries(settings).filter(([name]) => !choices.some((choice) => choice.name === name));
+  const others = Object.entries(settings).filter(([name]) => name !== "script" && !choices.some((choice) => choice.name === name));
   return [
     choices.map(({ name, label, usual = "default", options }) => {
       const value = String(settings[name] ?? usual), all = options.some(([one]) => String(one) === value) ? options : [[value, shown(value)], ...options];
       return h("label", { "data-setting": name }, h("span", { class: "sub" }, label),
-        h("select", { "data-key": name, onchange: ({ target }) => changed(withSetting(script === undefined ? settings : { ...settings, script }, name, all[target.selectedIndex][0])) },
+        h("select", { "data-key": name, onchange: ({ target }) => changed(name, all[target.selectedIndex][0]) },
           all.map(([one, said]) => h("option", { value: String(one), selected: String(one) === value }, said))));
     }),
     others.length ? h("p", { class: "sub" }, "Also set: ", quoted(shown(others.map(([name, value]) => `${name}=${value}`).join(", ")))) : null];
