@@ -75,8 +75,7 @@ void trace_first_view(const store::View& first, std::vector<run::TraceEvent>& tr
   };
   if (std::ranges::none_of(trace, is_new_view)) return;  // some scripts do not trace views
   for (const auto what : {leads, view}) {
-    store::Note note;
-    note.what = what, note.version = first.number, note.node = first.primary;
+    const store::Note note{.what = what, .version = first.number, .node = first.primary};
     trace.insert(trace.begin(), {.what = noted, .node = first.primary, .note = note});
   }
 }
