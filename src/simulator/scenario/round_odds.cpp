@@ -119,6 +119,17 @@ void draw_odds_of_operations(RoundOdds& odds, const RoundBounds& bounds, Random 
   odds.reset_probability = probability(random, 0, 2, bounds.allows("reset"));
 }
 
+void draw_odds_of_store(RoundOdds& odds, Random random) {
+  // Such a run then costs about as much as one with faults at random times.
+  odds.rounds *= 2;
+  // A protocol that expels slow replicas is down to one after a few rounds, unless the others get time to rejoin. That also repairs the
+  // logs that other bugs need, so many runs never do it.
+  odds.recovery_probability = probability(random, -0.3, 0.4);
+  odds.recovery = odds.time_scale;
+  // The calibrated scale includes the client's timeouts, so the nodes' own may be far shorter.
+  odds.time_scale = random.across(1 + odds.time_scale / 4, odds.time_scale);
+}
+
 void draw_odds_of_changes(RoundOdds& odds, const RoundBounds& bounds, Random random) {
   // The user has asked for these commands, so no run is without them. Each may last several rounds.
   odds.command_probability = probability(random, 0.05, 0.3);

@@ -26,6 +26,8 @@ struct RoundOdds {
   double all_nodes_probability = 0;
   double minority_probability = 0;  ///< the side is one node short of a majority
   double exclude_leader_probability = 0;
+  double recovery_probability = 0;  ///< instead of a round, all nodes talk for the time `recovery`, without requests
+  Time recovery = 0;
   /// Per election: the round ends immediately, and the next round connects the new leader to different followers.
   double new_followers_probability = 0;
   /// Per such round: it lasts until an update succeeds, and the next round connects the nodes that have missed the update.
@@ -86,5 +88,7 @@ void draw_odds_of_operations(RoundOdds& odds, const RoundBounds& bounds, Random 
 /// Generates the fields that RoundOdds lists under the heading "Commands and changes". These fields use a separate random stream, so that
 /// adding a command to a server file does not change the other fields.
 void draw_odds_of_changes(RoundOdds& odds, const RoundBounds& bounds, Random random);
+/// Adapts the odds to the included store and to scripts.
+void draw_odds_of_store(RoundOdds& odds, Random random);
 
 }  // namespace clio::run

@@ -355,7 +355,7 @@ class ProfileDraw {
     RoundOdds& odds = faults_.rounds.emplace(draw_round_odds(bounds, random));
     draw_odds_of_changes(odds, bounds, stream("odds of changes"));
     if (has_single_operations()) draw_odds_of_operations(odds, bounds, stream("odds of operations"));
-    if (swarm_.is_of_store()) odds.rounds *= 4;  // such a run then costs about as much as one by the clock
+    if (swarm_.is_of_store()) draw_odds_of_store(odds, stream("odds of store"));
     // A lost packet only stalls its connection, and rounds do that better.
     faults_.loss = faults_.reordering = 0;
     faults_.lag = allows("delay") ? odds.round_trip / 2 : 0;

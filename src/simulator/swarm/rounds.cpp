@@ -187,12 +187,19 @@ void Rounds::next_round(Time now) {
   ++progress_.rounds;
   if (++progress_.rounds_without_update > (changes_.doubtful().empty() ? kRoundsWithoutUpdateMax : kRoundsWithoutUpdateInDoubtMax))
     return begin_calm_round(now);
+  if (odds_.recovery_probability > 0 && random_.chance(odds_.recovery_probability)) return recover(now);
   cut_all_links(now);
   if (odds_.has_single_operations && hooks_.send) return prepare_operation(now);
   if (!std::exchange(round_.ends_in_crash, false)) return ask_while_cut(now);
   // Usually the crash undoes the last step. One that comes a little later meets what the node does next.
   constexpr double kLateCrashProbability = 0.3;
   random_.chance(kLateCrashProbability) ? wait(now, random_.across(1, odds_.round_trip), &Rounds::crash_nodes) : crash_nodes(now);
+}
+
+void Rounds::recover(Time now) {
+  clients_.rest();
+  open_all_links(now);
+  wait(now, odds_.recovery, &Rounds::next_round);
 }
 
 /// The node of the last step has the most to lose, so it is the usual victim.

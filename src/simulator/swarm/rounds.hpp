@@ -122,6 +122,7 @@ class Rounds {
   void connect_operation(Time now);
   void interrupt_operation(Time now);
 
+  void recover(Time now);
   void begin_calm_round(Time now);
   void end_calm_round(Time now);
 

@@ -25,10 +25,10 @@ class ShortRunSearch {
         best_(std::move(failing)) {}
 
   FailingDraw shortest() && {
-    constexpr std::size_t kFewRounds = 3, kTriesInVainMax = 100;
+    constexpr std::size_t kFewRounds = 3;
     cut_end();
     std::uint64_t seed = profile_seed_;
-    for (std::size_t in_vain = 0; rounds_ > kFewRounds && in_vain < kTriesInVainMax; ++in_vain) {
+    for (std::size_t in_vain = 0; rounds_ > kFewRounds && in_vain < tries_in_vain_max(); ++in_vain) {
       if (!fails(++seed, rounds_ * 2 / 3)) continue;
       cut_end();
       in_vain = 0;
@@ -37,6 +37,11 @@ class ShortRunSearch {
   }
 
  private:
+  [[nodiscard]] std::size_t tries_in_vain_max() const {
+    constexpr std::size_t kFewCalls = 20;
+    return options_.are_runs_cheap && ShrinkBudget::size_of(best_.trial.record).calls > kFewCalls ? 1000 : 100;
+  }
+
   /// The closing reads show the damage, so the run can end soon after it is done.
   void cut_end() {
     for (std::size_t too_few = 0; too_few + 1 < rounds_;) {
