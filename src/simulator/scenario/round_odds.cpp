@@ -126,6 +126,11 @@ void draw_odds_of_store(RoundOdds& odds, Random random) {
   // logs that other bugs need, so many runs never do it.
   odds.recovery_probability = probability(random, -0.3, 0.4);
   odds.recovery = odds.time_scale;
+  // Those runs spend their rounds on changes of leader instead.
+  if (odds.recovery_probability == 0) {
+    odds.exclude_leader_probability = probability(random, 0.7, 1.3);
+    odds.same_side_probability = 0;
+  }
   // The calibrated scale includes the client's timeouts, so the nodes' own may be far shorter.
   odds.time_scale = random.across(1 + odds.time_scale / 4, odds.time_scale);
 }

@@ -59,9 +59,9 @@ class ShortRunSearch {
     scenario.fewer_rounds = {profile_seed_, rounds};
     scenario.faults.rounds->rounds = rounds;
     scenario.seed = seed;
-    const TemporaryFolder folder;
+    std::optional<TemporaryFolder> folder;
     Site site = options_.site;
-    site.folder = folder.path();
+    site.folder = subject_.traits().in_memory ? std::filesystem::path() : folder.emplace().path();
     site.keep = Site::Keep::nothing;
     site.wanted = &wanted_;
     RunRecord record = subject_.run(scenario, site);
