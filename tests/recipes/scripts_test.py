@@ -109,6 +109,18 @@ class Scripts(RecipeTest):
         self.assertEqual(replay, (run / "story.txt").read_text() + "The replay has the same bytes.\n")
         self.assertIn("--protocol", self.clio(1, "replay", "--verbose", run))
 
+    def test_a_failure_in_rounds_shrinks_and_replays(self):
+        self.write_script('guarantees = { "read-your-writes" }', STANDBY)
+        subject = {"name": "s", "protocol": "p.lua"}
+        (self.folder / "gate.json").write_text(json.dumps({"clio_gate": 1, "stop": "first", "faults": {"f": "rounds"}, "subjects": [subject]}))
+        self.clio(1, "gate", "gate.json", "--seeds", "20")
+        smallest = next(self.folder.glob("clio-gate/latest/failing/*/*/smallest.json"))
+        scenario = json.loads(smallest.read_text())
+        self.assertLessEqual(len(scenario["plan"]) + len(scenario["schedule"]), 8, scenario)
+        self.assertIn("The replay has the same bytes", self.clio(1, "replay", smallest.parent))
+        for seed in range(1, 9):
+            self.assertIn("round 2, ", self.clio(0, "record", "--protocol", "p.lua", "--faults", "rounds", "--seed", str(seed), "-o", f"{seed}.jsonl"))
+
     def test_a_leader_that_may_apply_the_write_later_has_not_lost_it(self):
         self.assertNotIn("cause:", self.crash_standby(STANDBY.replace("became_leader(1, #node.log)", "became_leader(1)")))
 

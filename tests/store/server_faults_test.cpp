@@ -102,7 +102,7 @@ TEST(ServerFaults, AreRefusedByTheIncludedStore) {
   store::RunConfig config = default_config(*store::protocol_named("quorum"));
   config.faults = *run::faults_named("all");
   EXPECT_EQ(contradiction_in(config), std::nullopt);
-  for (const std::string_view member : {"reset_every=5", "clock_every=5", "forgets=1", "split=0.1", "full_every=5"}) {
+  for (const std::string_view member : {"reset_every=5", "forgets=1", "split=0.1", "full_every=5"}) {
     config.faults = *run::faults_named(member);
     EXPECT_NE(contradiction_in(config).value_or("").find("which applies only to --server"), std::string::npos) << member;
   }

@@ -73,6 +73,24 @@ TEST(EpisodeProfiles, AreValidScenariosForEverySize) {
   }
 }
 
+TEST(EpisodeProfiles, RestartANodeThatHasWrittenWhileItWasMissingAWrite) {
+  std::size_t restarts = 0;
+  for (std::uint64_t seed = 1; seed < 20; seed += 2) {
+    const Episodes episodes = draw_episodes(profile_with_episodes("swarm,episodes=sticky", seed));
+    const auto follows_own_write = [&](const Fault& crash, const Fault& hold) {
+      const auto is_own = [&](const Call& call) {
+        return call.operation == Operation::write && node_at(call.session) == crash.node() && hold.at < call.at && call.at < crash.at;
+      };
+      return hold.kind == Fault::Kind::hold && hold.side.contains(crash.node()) && hold.until > crash.until &&
+             std::ranges::any_of(episodes.plan, is_own);
+    };
+    for (const Fault& crash : episodes.schedule) {
+      if (crash.kind == Fault::Kind::crash && std::ranges::any_of(episodes.schedule, std::bind_front(follows_own_write, crash))) ++restarts;
+    }
+  }
+  EXPECT_GE(restarts, 20U);
+}
+
 TEST(EpisodeProfiles, GiveEachKeyOneWriterIfTheWorkloadDoes) {
   const Scenario own_keys{.workload = {.sessions = 3, .keys = 6, .one_writer = true}};
   for (const Call& call : draw_episodes(profile_with_episodes("swarm,episodes=moving", 1, own_keys, {"clients", "keys"})).plan)

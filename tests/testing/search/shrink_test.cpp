@@ -153,6 +153,20 @@ TEST_F(ScenarioShrinking, LeavesNothingOfARunThatFailsAtInit) {
   EXPECT_EQ(result.tried, 1U);
 }
 
+TEST(OneOutage, EndsWhenTheNodeLastCameBackAndIsACrashOnlyIfTheRunHadOne) {
+  using enum Fault::Kind;
+  Scenario scenario{.schedule = {{{.kind = round, .at = 10, .until = 40, .side = NodeSet::first(2)},
+                                  {.kind = pause, .at = 50, .until = 80, .nodes = {kN2}},
+                                  {.kind = round, .at = 90, .until = 200}}}};
+  EXPECT_FALSE(with_one_outage(scenario, kN0, 100));
+  EXPECT_EQ(with_one_outage(scenario, kN2, 100).value().schedule,
+            (std::vector<Fault>{{.kind = round, .at = 40, .until = 80, .side = NodeSet::first(2)}}));
+  scenario.schedule->push_back({.kind = crash, .at = 300, .until = 400, .nodes = {kN1}});
+  EXPECT_EQ(with_one_outage(scenario, kN2, 100).value().schedule,
+            (std::vector<Fault>{{.kind = crash, .at = 40, .until = 80, .nodes = {kN2}}}));
+  EXPECT_EQ(without_parts_of_rounds(scenario).schedule, std::vector{scenario.schedule->back()});
+}
+
 TEST_F(ScenarioShrinking, CutsASingleNodeOffIfThatIsEnough) {
   whole_.schedule = {{.kind = Fault::Kind::partition,
                       .at = 0,

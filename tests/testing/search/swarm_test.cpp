@@ -140,6 +140,7 @@ TEST(Swarm, DrawsKeysOnWhichItsModelsCanFail) {
   for (const Model* guarantee : {&kReadYourWrites, &kMonotonicReads, &kMonotonicWrites, &kWritesFollowReads})
     EXPECT_EQ(shapes_of({.keeps = {guarantee}, .caught = {}}), "11-11-") << guarantee->id;
   EXPECT_EQ(shapes_of({.keeps = {}, .caught = {&kEventual}}), "MM-MM-");
+  EXPECT_EQ(shapes_of({.keeps = {&kCausalConvergent}, .caught = {}}), "-M--M-");
   EXPECT_EQ(shapes_of({.keeps = {&kEventual, &kReadYourWrites}, .caught = {}}), "1M-1M-");
   EXPECT_EQ(shapes_of({.keeps = {&kSequential}, .caught = {}}), "------");
   EXPECT_EQ(shapes_of({.keeps = {&kLinearizable, &kEventual, &kReadYourWrites}, .caught = {}}), "------");
@@ -275,11 +276,11 @@ TEST(Swarm, PlaysRoundsInSomeProfilesOrInAllOrInNone) {
   for (const char* list : {"swarm,-rounds", "swarm,-partition", "swarm,crash_every=2s"})
     EXPECT_EQ(with_rounds(profiles_of(list)), 0) << list;
   EXPECT_EQ(faults_of_servers("rounds", RuntimeKind::tcp).error(),
-            "found \"rounds\", which works only with servers that run in the simulator; use \"swarm\" instead");
+            "found \"rounds\", which works only in the simulator; use \"swarm\" instead");
   EXPECT_TRUE(faults_of_servers("rounds,corrupt", RuntimeKind::sim)
                   .error()
                   .starts_with("found \"corrupt\", which cannot be combined with \"rounds\""));
-  EXPECT_FALSE(swarm_of_store("rounds"));
+  EXPECT_TRUE(swarm_of_store("rounds"));
   EXPECT_TRUE(swarm_of_store("swarm,-rounds"));
 }
 
