@@ -208,6 +208,7 @@ class Scripts(RecipeTest):
         self.clio(0, "recipe", "copy", "lua-chain", "c")
         self.clio(0, "record", "--protocol", "c/chain.lua", "--runtime", "tcp", "--ops", "40", "-o", "run.jsonl")
         self.clio(0, "check", "-m", "sequential", "run.jsonl")
+        self.clio(0, "record", "--protocol", "c/chain.lua", "--runtime", "tcp", "--faults", "swarm", "--ops", "10", "--duration", "200ms", "-o", "swarm.jsonl")
         pathlib.Path(self.folder / "bad.lua").write_text("protocol = { guarantees = { 'causal' } }\nfunction on_request() error('no') end")
         self.assertIn("bad.lua:2: no; n0 was handling", self.clio(2, "record", "--protocol", "bad.lua", "--runtime", "tcp", "-o", "bad.jsonl"))
         self.assertIn("bad.lua:2: no; n0 was handling", self.gate(2, "bad.lua"))

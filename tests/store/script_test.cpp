@@ -64,7 +64,7 @@ TEST_P(ExampleScripts, AreExploredAlikeByAnyNumberOfThreads) {
   config_ = for_run_by_hand(config_);
   const auto counts = [&](unsigned jobs) {
     const auto yes = [](const auto&) { return true; };
-    const Exploration all = explore(config_, {.clients = accesses_of("WR,W"), .crashes = 0, .steps = 7}, yes, yes, jobs);
+    const Exploration all = explore(config_, {.clients = accesses_of("WR,WR"), .steps = 8}, yes, yes, jobs);
     return std::array{all.states, all.transitions, all.histories};
   };
   const auto alone = counts(1);

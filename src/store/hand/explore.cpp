@@ -28,7 +28,6 @@ namespace {
 using Move = Transitions::Move;
 using End = Exploration::End;
 
-constexpr std::size_t kStatesOfChunk = 128, kChunksBetweenQuestions = 32;
 constexpr std::size_t kPastBytes = 2048;
 
 /// A step of a schedule, before it is known where its message is in flight.
@@ -96,19 +95,23 @@ class Search {
   void expand_level(std::size_t begin, const std::function<bool(const Exploration&)>& go_on, unsigned jobs) {
     std::vector<RowNumbers::Row> level;  // the threads cannot read states_ while it grows
     for (std::size_t state = begin; state < states_.size(); ++state) level.push_back(states_[static_cast<std::uint32_t>(state)]);
-    const std::size_t chunks = (level.size() + kStatesOfChunk - 1) / kStatesOfChunk;
+    // A state has about as many successors as words, and each is as long as the state.
+    constexpr std::size_t kWordsOfChunk = 200'000, kStatesOfChunkMax = 128;
+    const std::size_t longest = std::ranges::max(level, {}, std::ranges::size).size();
+    const std::size_t states = std::clamp<std::size_t>(kWordsOfChunk / (longest * longest), 1, kStatesOfChunkMax);
+    const std::size_t chunks = (level.size() + states - 1) / states;
     std::atomic<bool> has_ended = false;
     const auto expand = [&](std::size_t chunk) {
       std::unique_ptr<Successors> worker = workers_.borrow();
-      const std::size_t bytes = worker->bytes(), first = chunk * kStatesOfChunk;
-      Expansion expansion = worker->expand(std::span(level).subspan(first, std::min(kStatesOfChunk, level.size() - first)));
+      const std::size_t bytes = worker->bytes(), first = chunk * states;
+      Expansion expansion = worker->expand(std::span(level).subspan(first, std::min(states, level.size() - first)));
       bytes_of_workers_ += worker->bytes() - bytes;
       workers_.give_back(std::move(worker));
       return expansion;
     };
     const auto take = [&](const Expansion& expansion) {
-      if (!has_ended && chunks_taken_++ % kChunksBetweenQuestions == 0 && !go_on(counted())) result_.end = End::stopped;
-      if (result_.end == End::confirmed) add(expansion, std::exchange(begin, begin + kStatesOfChunk));
+      if (!has_ended && !go_on(counted())) result_.end = End::stopped;
+      if (result_.end == End::confirmed) add(expansion, std::exchange(begin, begin + states));
       has_ended = result_.end != End::confirmed;
     };
     in_order_while<Expansion>(
@@ -156,7 +159,6 @@ class Search {
   std::deque<std::pair<std::uint32_t, Move>> origins_;
   std::unordered_set<std::uint32_t> met_pasts_;
   std::uint32_t ranked_messages_ = 0;
-  std::size_t chunks_taken_ = 0;
   Exploration result_;
 };
 

@@ -60,7 +60,7 @@ struct Exploration {
 /// depend on their number.
 ///
 /// The callback `acceptable` checks a client history, and returns false for a violation. It is called at least once for each possible
-/// history, by any of the threads, with a RunResult that contains only `operations`. The callback `go_on` runs every few thousand states,
+/// history, by any of the threads, with a RunResult that contains only `operations`. The callback `go_on` runs every few states,
 /// and returns false to stop the search. Precondition: HandRun::refusal(config) is empty, and `config` has a session for each client.
 [[nodiscard]] Exploration explore(const RunConfig& config, const Bounds& bounds, const std::function<bool(const RunResult&)>& acceptable,
                                   const std::function<bool(const Exploration&)>& go_on, unsigned jobs = 1);

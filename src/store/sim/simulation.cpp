@@ -468,7 +468,9 @@ void Simulation::completed(std::size_t operation, const Token& token) {
   const Recorded& ended = run_.operations[operation];
   const bool succeeded = ended.status == Completed::Status::ok;
   if (aimed_) aimed_->update_ended(index(token.session), succeeded);
-  if (rounds_ && !ended.final_read) {
+  // The end of a fixed plan heals the faults, so a fault in response to its last operation would have no time.
+  const bool ends_plan = !ended.final_read && ++completed_calls_ == run_.plan.size();
+  if (rounds_ && !ended.final_read && !ends_plan) {
     const Call call{.session = index(token.session), .operation = ended.command.operation, .key = ended.command.key};
     rounds_->call_ended(now_, call, succeeded, ended.node == kNobody ? NodeSet() : NodeSet().with(ended.node));
   }

@@ -145,6 +145,7 @@ class Simulation final : private Driver::World, private run::FaultRunner::Nodes 
   std::uint64_t rounds_wake_ = 0;  ///< the number of the newest wake_rounds event
   std::map<Link, LinkQueue> link_queues_;
   Time healed_at_ = 0;
+  std::size_t completed_calls_ = 0;
   std::vector<std::uint64_t> next_operations_;  ///< by session: the number of the newest next_operation event
   std::vector<Machine> machines_;
   std::vector<const Protocol*> protocols_;  ///< of the replicas, for the invariants

@@ -59,6 +59,14 @@ std::optional<std::string> objection_to_login(const ServersToRun& servers, const
   return std::nullopt;
 }
 
+bool has_faults_only_of_simulated_store(const run::Scenario& scenario) {
+  const auto is_one = [](const run::Fault& fault) {
+    return fault.kind == run::Fault::Kind::reset || fault.kind == run::Fault::Kind::clock;
+  };
+  return scenario.queues_messages() || scenario.faults.clock_every > 0 ||
+         (scenario.schedule && std::ranges::any_of(*scenario.schedule, is_one));
+}
+
 }  // namespace
 
 std::span<const TestMember> test_members() { return kTestMembers; }
@@ -129,8 +137,8 @@ std::optional<std::string> objection_to(const TestDescription& test, const Spell
   const bool has_only_rounds = scenario.faults.swarm && scenario.faults.swarm->only_rounds;
   if (has_only_rounds && scenario.nodes < 2)
     return "the fault setting \"rounds\" needs at least 2 nodes; for a single node, use \"swarm\" instead";
-  if (test.is(kProtocol) && !test.simulated() && (has_only_rounds || scenario.queues_messages() || scenario.faults.clock_every > 0))
-    return "rounds, holds without an amount and clock jumps need " + std::string(spelling.simulator);
+  if (test.is(kProtocol) && !test.simulated() && (has_only_rounds || has_faults_only_of_simulated_store(scenario)))
+    return "rounds, resets, clock jumps and holds without an amount need " + std::string(spelling.simulator);
   if (test.is(kProtocol)) return contradiction_in(test.of_store());
   if (std::optional<std::string> objection = test.is(kWithClients) ? objection_to(test.servers(), spelling) : std::nullopt)
     return objection;

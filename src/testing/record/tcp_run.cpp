@@ -165,7 +165,7 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
     std::vector<std::string> arguments{"node", "--self", std::to_string(node), "--peers", peers, "--disk", file(node, ".sqlite")};
     for (const Setting& setting : settings()) {
       const std::string value = setting.name == "protocol" && script_folder_ ? script_file() : setting.get(config_);
-      if (!value.empty()) arguments.insert(arguments.end(), {"--" + std::string(setting.name), value});
+      if (!value.empty() && setting.name != "faults") arguments.insert(arguments.end(), {"--" + std::string(setting.name), value});
     }
     replicas_[node].told = replicas_[node].member;
     if (!replicas_[node].member) arguments.push_back("--spare");

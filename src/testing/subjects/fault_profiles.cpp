@@ -66,13 +66,13 @@ Shape shape_of_start(const TestDescription& test) {
   return shapes.empty() || turn == 0 ? Shape::usual : turn == 1 ? shapes.front() : shapes.back();
 }
 
-/// Rounds need the simulator. Only a script that reads the wall clock notices its jumps.
+/// Rounds and clock jumps need the simulator. Only a script that reads the wall clock notices its jumps.
 void fit_to_protocol(Swarm& swarm, const TestDescription& test) {
   const store::Setup& setup = std::get<store::Setup>(test.what);
   if (!test.simulated()) std::erase_if(swarm.kinds, [](const Swarm::Kind& kind) { return kind.name == kRoundsName; });
   if (setup.protocol->any_writer && !store::reads_are_local(setup.reads)) swarm.is_leaderless = true;
   const auto clock = std::ranges::find(swarm.kinds, name_of(Fault::Kind::clock), &Swarm::Kind::name);
-  if (setup.protocol->reads_clock && clock != swarm.kinds.end()) clock->usual = *type_of(Fault::Kind::clock).in_servers;
+  if (setup.protocol->reads_clock && test.simulated() && clock != swarm.kinds.end()) clock->usual = *type_of(Fault::Kind::clock).in_servers;
 }
 
 }  // namespace

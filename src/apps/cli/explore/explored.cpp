@@ -105,7 +105,7 @@ Explored explore_schedules(const ExploreRequest& request, const Limits& limits) 
     if (open == nullptr) return true;
     const std::lock_guard lock(reason_mutex);
     explored.reason = std::string(open->model->id) + " could not be decided for one of the histories: " + open->reason;
-    return false;
+    return true;  // another history may still fail
   };
 
   Budget budget(limits);
@@ -121,18 +121,16 @@ Explored explore_schedules(const ExploreRequest& request, const Limits& limits) 
   bounds.ordering = ordering_needed_by(request.models);
   explored.search = store::explore(request.config, bounds, acceptable, go_on, limits.jobs);
 
-  if (!explored.reason.empty()) {  // the search has taken the unknown verdict for a violation
-    explored.search.end = SearchEnd::stopped;
-    explored.search.steps.clear();
-    explored.search.depth = 0;
-  } else if (explored.search.end == SearchEnd::stopped) {
-    explored.reason = budget.reason();
-  } else if (explored.search.end != SearchEnd::confirmed) {
+  const bool has_failed = explored.search.end != SearchEnd::confirmed && explored.search.end != SearchEnd::stopped;
+  if (has_failed) {
+    explored.reason.clear();
     explored.failure = replay_failure(request, explored.search);
+  } else if (!explored.reason.empty()) {
+    explored.search.depth = 0;  // an undecided history may be at any depth
   } else {
-    explored.reason = never_answered(bounds, explored.search);
-    if (!explored.reason.empty()) explored.search.end = SearchEnd::stopped;
+    explored.reason = explored.search.end == SearchEnd::stopped ? budget.reason() : never_answered(bounds, explored.search);
   }
+  if (!explored.reason.empty()) explored.search.end = SearchEnd::stopped;
   explored.spent = std::chrono::steady_clock::now() - start;
   return explored;
 }
