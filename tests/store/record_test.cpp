@@ -203,7 +203,7 @@ TEST(Scenarios, SayWhatIsWrongAndWhere) {
   EXPECT_EQ(with("\"session\": 1", "\"session\": 2"), "plan[1].session is 2; expected a whole number from 0 to 1");
   EXPECT_EQ(with("\"op\": \"read\"", "\"op\": \"peek\""), "plan[1].op is \"peek\"; expected one of read, write, cas");
   EXPECT_EQ(with("\"fault\": \"crash\"", "\"fault\": \"flood\""),
-            "schedule[0].fault is \"flood\"; expected one of loss, duplication, reordering, partition, clog, crash, pause, slow, replace, leave, join, hold");
+            "schedule[0].fault is \"flood\"; expected one of loss, duplication, reordering, partition, clog, crash, pause, slow, replace, leave, join, hold, round, clock, reset");
   EXPECT_EQ(with("\"fault\": \"crash\"", "\"fault\": \"leave\""), "schedule[0].fault is \"leave\", which needs a membership manager, but the protocol quorum has none");
   EXPECT_EQ(with("\"until\": 20000", "\"until\": 10000"), "schedule[0].until is 10000; expected a whole number from 10001 to 3600000000");
   EXPECT_EQ(with("\"side\": [0], ", ""), "schedule[1].side is missing");

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/files/temporary.hpp"
+#include "src/testing/search/passes.hpp"
 
 namespace clio::run {
 namespace {
@@ -26,6 +27,7 @@ class ShortRunSearch {
 
   FailingDraw shortest() && {
     constexpr std::size_t kFewRounds = 3;
+    if (needs_only_outages()) return std::move(best_);
     cut_end();
     std::uint64_t seed = profile_seed_;
     for (std::size_t in_vain = 0; rounds_ > kFewRounds && in_vain < tries_in_vain_max(); ++in_vain) {
@@ -40,6 +42,17 @@ class ShortRunSearch {
   [[nodiscard]] std::size_t tries_in_vain_max() const {
     constexpr std::size_t kFewCalls = 20;
     return options_.are_runs_cheap && ShrinkBudget::size_of(best_.trial.record).calls > kFewCalls ? 1000 : 100;
+  }
+
+  /// If so, the run without rounds is the best from now on. Such a bug often needs a long backlog, which short runs lack. A failure that
+  /// needs no fault at all is a race instead, and a short run shows that best.
+  bool needs_only_outages() {
+    Shrinker shrinker(subject_, best_.scenario, best_.trial, options_, budget_);
+    if (!passes::without_rounds(shrinker)) return false;
+    shrinker.try_change([](Scenario& scenario) { scenario.schedule->clear(); });
+    if (shrinker.best().schedule->empty()) return false;
+    best_ = {shrinker.best(), shrinker.trial()};
+    return true;
   }
 
   /// The closing reads show the damage, so the run can end soon after it is done.

@@ -46,13 +46,6 @@ bool shrink_one_round(Shrinker& shrinker) {
          fewer_calls(shrinker) || any_changes(shrinker, {fewer_steps, fewer_sessions_and_keys, shorter_gaps, fewer_nodes, shorter_faults});
 }
 
-/// The search for fewer rounds is slow, and most bugs outside elections need no rounds at all.
-FailingDraw with_plainer_rounds(const Subject& subject, FailingDraw drawn, const ShrinkOptions& options, ShrinkBudget& budget) {
-  Shrinker shrinker(subject, drawn.scenario, drawn.trial, options, budget);
-  if (!passes::without_rounds(shrinker)) return with_fewer_rounds(subject, std::move(drawn), options, budget);
-  return {shrinker.best(), shrinker.trial()};
-}
-
 /// Runs the best scenario without each kind of fault, unless that was done before. True if one could go: then the others must be tested
 /// again.
 bool name_kinds(Shrinker& shrinker, Shrunk& shrunk) {
@@ -149,7 +142,7 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, S
   ShrinkBudget budget(options, failing.record);
   FailingDraw drawn{scenario, std::move(failing)};
   budget.begin_phase(0.5);
-  if (scenario.calls_on_demand() && !keeps_calls) drawn = with_plainer_rounds(subject, std::move(drawn), options, budget);
+  if (scenario.calls_on_demand() && !keeps_calls) drawn = with_fewer_rounds(subject, std::move(drawn), options, budget);
   Shrinker shrinker(subject, drawn.scenario, std::move(drawn.trial), options, budget);
 
   budget.begin_phase(0.8);  // the rest is for naming the faults of a run that could not be finished

@@ -54,7 +54,7 @@ TEST(ScenarioOfServers, AndThatOfTheStoreRefuseEachOthersFaults) {
   };
   EXPECT_TRUE(read_scenario_of_servers(with("{}", "reset"), RuntimeKind::tcp));
   EXPECT_FALSE(read_scenario_of_servers(with("{}", "leave"), RuntimeKind::sim));
-  EXPECT_FALSE(read_scenario(with(R"({"protocol": "quorum"})", "reset")));
+  EXPECT_FALSE(read_scenario(with(R"({"protocol": "quorum"})", "restart")));
 }
 
 TEST(ReplayOptions, NameTheOperationsWhereADurationWouldChooseThem) {
