@@ -192,10 +192,11 @@ TEST(TruthInManual, HasTheColumnsOfTheTest) {
   EXPECT_NE(page.str().find(head + "\n"), std::string::npos) << head;
 }
 
-/// What a gate that keeps the promise finds under a swarm of the asynchronous store.
+/// What a gate that keeps the promise finds under a swarm of the asynchronous store. Rounds are left out for two reasons. They add reads of
+/// their own, which hides the effect of the keys. And a node may drop writes for a new primary and then lead, which no trace event shows.
 Tally under_swarm(std::string_view promise, const std::string& options = "") {
   const std::uint64_t seeds = promise == "eventual" ? 60 : 200;  // each gives at least 20 broken runs
-  TestDescription test = with({}, "protocol async-primary-backup reads primary cas-ratio 0 faults swarm " + options);
+  TestDescription test = with({}, "protocol async-primary-backup reads primary cas-ratio 0 faults swarm,-rounds " + options);
   test.expect.keeps = {model_named(promise)};
   const run::IncludedStore store(test);
   store.prepare({});

@@ -34,7 +34,7 @@ class Sticky(CausalTest):
         said = self.try_store(1, "causal 1", *PLAIN, "--seeds", "1")
         self.assertRegex(said, "causal-convergent is violated: causality violation, under seed 1.* smallest run: [45] operations")
         self.assertNotIn(MOVED, said)
-        self.assertIn("fault profile: episodes", self.run_command(1, CLIO, "replay", *self.folder.glob("clio-gate/latest/*/store-faults*/seed-1")))
+        self.assertIn("fault profile: episodes", self.run_command(1, CLIO, "replay", "--verbose", *self.folder.glob("clio-gate/latest/*/store-faults*/seed-1")))
 
     def test_every_api_can_stay_at_one_node(self):
         islands = f"python3 -S {HERE / 'islands.py'}"
