@@ -742,6 +742,7 @@ class TraceTest(ReportTest):
         self.assertIn("the smallest run that fails in the same way as seed", self.text("h1"))
         self.assertEqual(self.text(".failed strong"), "linearizable is violated")
         self.assertIn("linearizable", self.text(".violation h3"))
+        self.assertLess(self.browser.run("return document.querySelector('.course pre').getBoundingClientRect().top"), 100)
         self.browser.click("header a")
         self.assertEqual(self.browser.run("return [...document.querySelectorAll('table.matrix tbody a')].map((link) => link.textContent)"), ["smallest.jsonl", "history.jsonl"])
         self.browser.click("table.matrix tbody a")

@@ -124,6 +124,7 @@ class HistoryPage {
     this.reasons = h("div", { class: "reasons" });
     this.verdict = h("section", { "aria-label": "Verdict" });
     this.measures = h("div", { class: "measures" });
+    this.course = h("div", { class: "smallest-run" });
     this.plot = h("section", { class: "anomalies", "aria-label": "Anomalies" });
     this.canvas = h("canvas", {
       class: "timeline",
@@ -218,6 +219,7 @@ class HistoryPage {
       h(
         "main",
         { class: "main" },
+        this.course,
         this.plot,
         this.toolbar,
         this.map,
@@ -277,7 +279,6 @@ class HistoryPage {
             this.cards,
           )
         : null,
-      courseOf(data),
       findingCards(this, true),
       data.warnings.length || data.traceProblem || history.cut || this.trace?.gaps.length
         ? h(
@@ -296,6 +297,7 @@ class HistoryPage {
       commandsOf(data),
     );
     replace(this.measures, measuresOf(history));
+    replace(this.course, courseOf(data));
     replace(this.plot, this.anomalies && anomalyPanel(this));
 
     replace(
