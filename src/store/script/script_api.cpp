@@ -165,8 +165,8 @@ void ScriptApi::push_disk(lua_State* state, const Durable& durable) {
 }
 
 void ScriptApi::push_timer(lua_State* state, Timer timer) {
-  std::unique_lock lock(timers_.mutex);
-  const std::string& name = timers_.names.at(timer);
+  std::unique_lock lock(timers_->mutex);
+  const std::string& name = timers_->names.at(timer);
   lock.unlock();  // a Lua error jumps over destructors
   tables_.read(state, name);
 }
@@ -281,8 +281,8 @@ int ScriptApi::set_timer(lua_State* state) {
   const Time delay = milliseconds_argument(state, 2, 1), jitter = lua_isnoneornil(state, 3) ? 0 : milliseconds_argument(state, 3, 0);
   spend(state, bytes_.size());
   {
-    const std::lock_guard lock(timers_.mutex);
-    timers_.names.try_emplace(timer, bytes_);
+    const std::lock_guard lock(timers_->mutex);
+    timers_->names.try_emplace(timer, bytes_);
   }
   call_->effects->set_timer(timer, delay, jitter);
   return 0;

@@ -36,12 +36,13 @@ class ScriptApi {
  public:
   /// `tables` and `timers` must outlive this object. If `has_positions`, applied() requires a position.
   ScriptApi(lua::StateText& tables, TimerNames& timers, bool has_positions)
-      : tables_(tables), timers_(timers), has_positions_(has_positions) {}
+      : tables_(tables), timers_(&timers), has_positions_(has_positions) {}
 
   /// Adds the functions to Lua's globals.
   void open(lua_State* state);
   /// Directs the functions' effects to `call`. With null, calling them is an error.
   void set_call(HandlerCall* call) { call_ = call; }
+  void set_timers(TimerNames& timers) { timers_ = &timers; }
 
   static void push_request(lua_State* state, const ClientRequest& request);
   static void push_view(lua_State* state, const View& view);
@@ -80,7 +81,7 @@ class ScriptApi {
   void read_context(lua_State* state);
 
   lua::StateText& tables_;
-  TimerNames& timers_;
+  TimerNames* timers_;
   const bool has_positions_;
   HandlerCall* call_ = nullptr;
   // A Lua error jumps over destructors, so whatever owns memory is a member.

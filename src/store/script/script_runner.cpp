@@ -50,12 +50,11 @@ void ScriptRunner::guarded(const Function& function, Body body) {
   throw UserObjectError(script_.name + (function.line == 0 ? "" : ':' + std::to_string(function.line)) + ": " + message);
 }
 
-ScriptRunner::ScriptRunner(const Script& script, const std::string& mutant, std::shared_ptr<TimerNames> timers)
+ScriptRunner::ScriptRunner(const Script& script, const std::string& mutant)
     : script_(script),
       mutant_(mutant),
-      timers_(std::move(timers)),
       notes_snapshots_(std::ranges::any_of(sources_in(script.text), mentions_snapshots)),
-      api_(tables_, *timers_, notes_snapshots_) {
+      api_(tables_, timers_, notes_snapshots_) {
   lua_State* const state = lua_.state();
   tables_.keep_floats();
   states_.keep_floats();
@@ -90,7 +89,8 @@ std::shared_ptr<ScriptRunner> ScriptRunner::shared(const Script& script, const s
 ScriptRunner& ScriptRunner::of_this_thread() {
   if (thread_ == std::this_thread::get_id()) return *this;
   thread_local std::unique_ptr<ScriptRunner> own;
-  if (!own || own->timers_ != timers_) own = std::make_unique<ScriptRunner>(script_, mutant_, timers_);
+  if (!own || &own->script_ != &script_ || own->mutant_ != mutant_) own = std::make_unique<ScriptRunner>(script_, mutant_);
+  own->api_.set_timers(timers_);
   return *own;
 }
 

@@ -34,7 +34,7 @@ struct ScriptState {
 class ScriptRunner {
  public:
   /// `script` must outlive the runner. `mutant` is empty for the correct protocol.
-  ScriptRunner(const Script& script, const std::string& mutant, std::shared_ptr<TimerNames> timers = std::make_shared<TimerNames>());
+  ScriptRunner(const Script& script, const std::string& mutant);
   ScriptRunner(const ScriptRunner&) = delete;
   ScriptRunner& operator=(const ScriptRunner&) = delete;
   /// Returns the runner that this thread already uses for the same arguments, or else a new one.
@@ -81,7 +81,7 @@ class ScriptRunner {
 
   const Script& script_;
   const std::string mutant_;
-  const std::shared_ptr<TimerNames> timers_;
+  TimerNames timers_;
   const std::thread::id thread_ = std::this_thread::get_id();
   const bool notes_snapshots_;
   lua::Interpreter lua_;
