@@ -44,8 +44,8 @@ class ShortRunSearch {
     return options_.are_runs_cheap && ShrinkBudget::size_of(best_.trial.record).calls > kFewCalls ? 1000 : 100;
   }
 
-  /// If so, the run without rounds is the best from now on. Such a bug often needs a long backlog, which short runs lack. A failure that
-  /// needs no fault at all is a race instead, and a short run shows that best.
+  /// Returns true if the failure also occurs with plain outages instead of rounds, and adopts that run. Such a bug often needs a long
+  /// backlog, which short runs lack. Returns false if the failure needs no fault at all: that is a race, which a short run shows best.
   bool needs_only_outages() {
     Shrinker shrinker(subject_, best_.scenario, best_.trial, options_, budget_);
     if (!passes::without_rounds(shrinker)) return false;

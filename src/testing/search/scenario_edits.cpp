@@ -296,7 +296,8 @@ std::optional<Scenario> with_one_outage(Scenario scenario, Node node, Time faile
   std::vector<Fault>& schedule = *scenario.schedule;
   Time back_at = 0;
   for (const Fault& fault : schedule) {
-    const bool keeps_away = fault.kind != Fault::Kind::hold && std::ranges::contains(nodes_hit(fault, scenario.nodes), node);
+    const bool is_outage = fault.kind == Fault::Kind::round || fault.kind == Fault::Kind::pause || fault.takes_node_down();
+    const bool keeps_away = is_outage && std::ranges::contains(nodes_hit(fault, scenario.nodes), node);
     if (keeps_away && fault.until <= failed_at) back_at = std::max(back_at, fault.until);
   }
   if (back_at == 0) return std::nullopt;

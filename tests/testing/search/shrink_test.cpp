@@ -157,6 +157,7 @@ TEST(OneOutage, EndsWhenTheNodeLastCameBackAndIsACrashOnlyIfTheRunHadOne) {
   using enum Fault::Kind;
   Scenario scenario{.schedule = {{{.kind = round, .at = 10, .until = 40, .side = NodeSet::first(2)},
                                   {.kind = pause, .at = 50, .until = 80, .nodes = {kN2}},
+                                  {.kind = Fault::Kind::clock, .at = 60, .until = 85, .nodes = {kN0}},
                                   {.kind = round, .at = 90, .until = 200}}}};
   EXPECT_FALSE(with_one_outage(scenario, kN0, 100));
   EXPECT_EQ(with_one_outage(scenario, kN2, 100).value().schedule,
@@ -164,7 +165,7 @@ TEST(OneOutage, EndsWhenTheNodeLastCameBackAndIsACrashOnlyIfTheRunHadOne) {
   scenario.schedule->push_back({.kind = crash, .at = 300, .until = 400, .nodes = {kN1}});
   EXPECT_EQ(with_one_outage(scenario, kN2, 100).value().schedule,
             (std::vector<Fault>{{.kind = crash, .at = 40, .until = 80, .nodes = {kN2}}}));
-  EXPECT_EQ(without_parts_of_rounds(scenario).schedule, std::vector{scenario.schedule->back()});
+  EXPECT_EQ(without_parts_of_rounds(scenario).schedule, (std::vector{scenario.schedule->at(2), scenario.schedule->back()}));
 }
 
 TEST_F(ScenarioShrinking, CutsASingleNodeOffIfThatIsEnough) {
